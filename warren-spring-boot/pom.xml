@@ -9,7 +9,7 @@
     </parent>
     <artifactId>warren-spring-boot</artifactId>
     <name>Warren: Spring Boot</name>
-    <description>Events said and heard in the transactions of a Spring Boot application.</description>
+    <description>Events published and consumed in the transactions of a Spring Boot application.</description>
 
     <properties>
         <spring-boot.version>4.2.0</spring-boot.version>

@@ -1,4 +1,4 @@
 name: stock
 noun: stock
-hears: [order.placed.v2]
+consumes: [order.placed.v2]
 run: node stock.js

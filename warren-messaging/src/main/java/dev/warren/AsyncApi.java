@@ -12,7 +12,7 @@ import dev.warren.messaging.Participant;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What a service says and hears, described for those who have no records of it. */
+/** What a service publishes and consumes, described for those who have no records of it. */
 final class AsyncApi {
 
     private final ObjectNode document;
@@ -33,15 +33,15 @@ final class AsyncApi {
                 .anyMatch(it -> it.annotationType().getSimpleName().equals("Nullable"));
     }
 
-    /** @param events by name; those that do not begin with the participant's noun are heard only */
+    /** @param events by name; those that do not begin with the participant's noun are consumed only */
     static ObjectNode of(Participant participant, Map<String, Class<?>> events, ObjectMapper json) {
         var described = new AsyncApi(json);
         described.document.putObject("info").put("title", participant.name()).put("version", "1.0.0");
         events.forEach(described::add);
         events.keySet().stream()
                 .filter(name -> Events.nounOf(name).concat(".events").equals(participant.exchange()))
-                .forEach(name -> described.operation("send", "says", name));
-        participant.bindings().forEach(it -> described.operation("receive", "hears", it.routingKey()));
+                .forEach(name -> described.operation("send", "publishes", name));
+        participant.bindings().forEach(it -> described.operation("receive", "consumes", it.routingKey()));
         return described.document;
     }
 

@@ -29,7 +29,7 @@ final class Events {
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> types = new LinkedHashMap<>();
 
-    /** What each is about: looked up once, as that costs more than all the rest of saying it. */
+    /** What each is about: looked up once, as that costs more than all the rest of publishing it. */
     private final Map<Class<?>, Method> subjects = new HashMap<>();
 
     Events(ObjectMapper json, Collection<Class<?>> records) {
@@ -77,10 +77,10 @@ final class Events {
     }
 
     /** What the runtime needs to know of them, of which a service says some. */
-    Contract<Object> contract(Set<String> said) {
+    Contract<Object> contract(Set<String> published) {
         return new Contract<>(
-                said,
-                event -> name(event, said),
+                published,
+                event -> name(event, published),
                 name -> URI.create("urn:event:" + name),
                 this::read,
                 (name, event) -> write(event),
@@ -89,11 +89,11 @@ final class Events {
                 Privacy.NONE);
     }
 
-    private String name(Object event, Set<String> said) {
+    private String name(Object event, Set<String> published) {
         String name = names.get(event.getClass());
-        if (name == null || !said.contains(name)) {
+        if (name == null || !published.contains(name)) {
             throw new IllegalArgumentException(
-                    "%s is not among the events that this service says: add it by says(%s.class)"
+                    "%s is not among the events that this service publishes: add it by publishes(%s.class)"
                             .formatted(
                                     event.getClass().getName(), event.getClass().getSimpleName()));
         }
@@ -101,7 +101,7 @@ final class Events {
     }
 
     private Object read(String name, byte[] body) {
-        var type = Objects.requireNonNull(types.get(name), "only events with a record are heard");
+        var type = Objects.requireNonNull(types.get(name), "only events with a record are consumed");
         try {
             return json.readValue(body, type);
         } catch (JsonProcessingException e) {
@@ -126,7 +126,7 @@ final class Events {
 
     /** Whatever identifies it elsewhere, here it is a UUID, always the same for the same. */
     private UUID subject(Object event) {
-        var subject = Objects.requireNonNull(subjects.get(event.getClass()), "only events with a record are said");
+        var subject = Objects.requireNonNull(subjects.get(event.getClass()), "only events with a record are published");
         try {
             Object about = subject.invoke(event);
             return about instanceof UUID id

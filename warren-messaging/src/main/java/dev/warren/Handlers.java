@@ -41,21 +41,21 @@ final class Handlers
     }
 
     private final Map<Class<?>, Handler<Object>> handlers;
-    private final Sayings sayings;
+    private final Publisher publisher;
     private final Consumer<List<Message>> relay;
     private final AtomicLong arrived = new AtomicLong();
 
     /** Of the batch that is being handled, like the next: only the writing thread comes here. */
     private final Map<Received, SpanContext> steps = new HashMap<>();
 
-    private final List<Message> said = new ArrayList<>();
+    private final List<Message> published = new ArrayList<>();
 
     /** While a handler is at work. */
     private volatile @Nullable Step current;
 
-    Handlers(Map<Class<?>, Handler<Object>> handlers, Sayings sayings, Consumer<List<Message>> relay) {
+    Handlers(Map<Class<?>, Handler<Object>> handlers, Publisher publisher, Consumer<List<Message>> relay) {
         this.handlers = Map.copyOf(handlers);
-        this.sayings = sayings;
+        this.publisher = publisher;
         this.relay = relay;
     }
 
@@ -78,7 +78,7 @@ final class Handlers
     @Override
     public Map<Received, Received> load(Connection transaction, Collection<Received> inputs) {
         steps.clear();
-        said.clear();
+        published.clear();
         return Map.of();
     }
 
@@ -95,7 +95,7 @@ final class Handlers
             var step = new Step(transaction, received.eventId(), trace);
             current = step;
             try {
-                Objects.requireNonNull(handlers.get(event.getClass()), "only events with a handler are heard")
+                Objects.requireNonNull(handlers.get(event.getClass()), "only events with a handler are consumed")
                         .handle(event, step);
             } finally {
                 current = null;
@@ -116,8 +116,8 @@ final class Handlers
 
     @Override
     public void committed(Collection<Change<Received>> changes) {
-        relay.accept(List.copyOf(said));
-        said.clear();
+        relay.accept(List.copyOf(published));
+        published.clear();
     }
 
     private final class Step implements Transaction {
@@ -138,13 +138,13 @@ final class Handlers
         }
 
         @Override
-        public void say(Object event) throws SQLException {
-            said.add(sayings.store(connection, event, causation, trace));
+        public void publish(Object event) throws SQLException {
+            published.add(publisher.store(connection, event, causation, trace));
         }
 
         @Override
-        public UUID sayAt(Instant due, Object event) throws SQLException {
-            return sayings.storeUntil(due, connection, sayings.newId(), event, causation, trace);
+        public UUID publishAt(Instant due, Object event) throws SQLException {
+            return publisher.storeUntil(due, connection, publisher.newId(), event, causation, trace);
         }
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says events that come again and again. The next of each waits in the outbox, put there by every instance of the service under the same id, so that
+ * Publishes events that come again and again. The next of each waits in the outbox, put there by every instance of the service under the same id, so that
  * there is one.
  */
 final class Repeats implements AutoCloseable {
@@ -33,7 +33,7 @@ final class Repeats implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /**
-     * Something that is said at certain times.
+     * Something that is published at certain times.
      *
      * @param next the first of them after another time
      * @param event for one of them
@@ -42,17 +42,17 @@ final class Repeats implements AutoCloseable {
 
     private final String service;
     private final List<Repeat> repeats;
-    private final Sayings sayings;
+    private final Publisher publisher;
     private final DataSource database;
     private final Clock clock;
     private final List<Instant> stored;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private final Thread thread = Waits.thread("repeats", this::run);
 
-    Repeats(String service, List<Repeat> repeats, Sayings sayings, DataSource database, Clock clock) {
+    Repeats(String service, List<Repeat> repeats, Publisher publisher, DataSource database, Clock clock) {
         this.service = service;
         this.repeats = repeats;
-        this.sayings = sayings;
+        this.publisher = publisher;
         this.database = database;
         this.clock = clock;
         this.stored = new ArrayList<>(repeats.stream().map(it -> Instant.MIN).toList());
@@ -104,7 +104,7 @@ final class Repeats implements AutoCloseable {
         Sql.transact(
                 database,
                 transaction ->
-                        sayings.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid())));
+                        publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid())));
     }
 
     @Override

@@ -17,33 +17,33 @@ import java.util.UUID;
  * Warren warren = Warren.service("shop")
  *         .database(dataSource)
  *         .broker("amqp://guest:guest@localhost")
- *         .says(OrderPlaced.class)
+ *         .publishes(OrderPlaced.class)
  *         .on(ParcelSent.class, (sent, transaction) -> markAsSent(transaction.connection(), sent.order()))
  *         .start();
  *
  * insertOrder(connection, order); // in a transaction of your own, whoever manages it
- * warren.say(connection, new OrderPlaced(order.id(), order.item()));
+ * warren.publish(connection, new OrderPlaced(order.id(), order.item()));
  * connection.commit();
  * }
  *
- * What is said goes out if the transaction is committed, and only then. What is heard is handled once, in one transaction with all that its
- * handler stores and says. Thread-safe.
+ * What is published goes out if the transaction is committed, and only then. What is consumed is handled once, in one transaction with all that its
+ * handler stores and publishes. Thread-safe.
  */
 public final class Warren implements AutoCloseable {
 
     private final Messaging messaging;
-    private final Sayings sayings;
+    private final Publisher publisher;
     private final Handlers handling;
     private final Repeats repeats;
 
-    Warren(Messaging messaging, Sayings sayings, Handlers handling, Repeats repeats) {
+    Warren(Messaging messaging, Publisher publisher, Handlers handling, Repeats repeats) {
         this.messaging = messaging;
-        this.sayings = sayings;
+        this.publisher = publisher;
         this.handling = handling;
         this.repeats = repeats;
     }
 
-    /** What becomes of an event; may store, ask and say, and what it throws has the event tried again later, alone. */
+    /** What becomes of an event; may store, ask and publish, and what it throws has the event tried again later, alone. */
     @FunctionalInterface
     public interface Handler<E> {
 
@@ -60,11 +60,11 @@ public final class Warren implements AutoCloseable {
         /** To store with; neither to be committed nor to be closed. */
         Connection connection();
 
-        /** Says an event because of this one. */
-        void say(Object event) throws SQLException;
+        /** Publishes an event because of this one. */
+        void publish(Object event) throws SQLException;
 
-        /** Says an event because of this one, but later; see {@link Warren#sayAt}. */
-        UUID sayAt(Instant due, Object event) throws SQLException;
+        /** Publishes an event because of this one, but later; see {@link Warren#publishAt}. */
+        UUID publishAt(Instant due, Object event) throws SQLException;
     }
 
     /** @param name of the service, the same for all its instances: its queue is called so */
@@ -73,50 +73,50 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
-     * Says an event with whatever else the transaction changes: it goes out soon after the commit, and never after a rollback. In the transaction
-     * of a handler it is said because of the event that is handled.
+     * Publishes an event with whatever else the transaction changes: it goes out soon after the commit, and never after a rollback. In the transaction
+     * of a handler it is published because of the event that is handled.
      *
      * @param transaction on the service's database, for the caller to commit
      * @throws IllegalStateException if the connection commits by itself
-     * @throws IllegalArgumentException if the service does not say such events
+     * @throws IllegalArgumentException if the service does not publish such events
      */
-    public void say(Connection transaction, Object event) throws SQLException {
+    public void publish(Connection transaction, Object event) throws SQLException {
         var handler = handling.handling(transaction);
         if (handler != null) {
-            handler.say(event);
+            handler.publish(event);
         } else {
             var step = Traces.next(Span.current().getSpanContext());
-            sayings.follow(sayings.store(transaction, event, null, step));
+            publisher.follow(publisher.store(transaction, event, null, step));
         }
     }
 
     /**
-     * Says an event later, if the transaction is committed: it waits in the database, and goes out within a second or two after it is due, whichever
+     * Publishes an event later, if the transaction is committed: it waits in the database, and goes out within a second or two after it is due, whichever
      * instance of the service runs then.
      *
      * @return what {@link #cancel} takes
      */
-    public UUID sayAt(Instant due, Connection transaction, Object event) throws SQLException {
+    public UUID publishAt(Instant due, Connection transaction, Object event) throws SQLException {
         var handler = handling.handling(transaction);
         return handler != null
-                ? handler.sayAt(due, event)
-                : sayings.storeUntil(
+                ? handler.publishAt(due, event)
+                : publisher.storeUntil(
                         due,
                         transaction,
-                        sayings.newId(),
+                        publisher.newId(),
                         event,
                         null,
                         Traces.next(Span.current().getSpanContext()));
     }
 
     /**
-     * Takes back what was to be said later, if the transaction is committed.
+     * Takes back what was to be published later, if the transaction is committed.
      *
-     * @param later what {@link #sayAt} has returned
+     * @param later what {@link #publishAt} has returned
      * @return false if it was due already, or taken back before
      */
     public boolean cancel(Connection transaction, UUID later) throws SQLException {
-        return sayings.cancel(transaction, later);
+        return publisher.cancel(transaction, later);
     }
 
     /** Events that could not be handled: why, and the way back. */
@@ -134,11 +134,11 @@ public final class Warren implements AutoCloseable {
         return messaging.isReady();
     }
 
-    /** Takes no more events, finishes those that were taken, and publishes what was said. */
+    /** Takes no more events, finishes those that were taken, and publishes what was published. */
     @Override
     public void close() throws InterruptedException {
         repeats.close();
-        sayings.close();
+        publisher.close();
         messaging.close();
     }
 }

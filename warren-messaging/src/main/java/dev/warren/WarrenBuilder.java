@@ -44,11 +44,11 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** How a service says and hears; all but {@link #database} and {@link #broker} may be left as it is. */
+/** How a service publishes and consumes; all but {@link #database} and {@link #broker} may be left as it is. */
 public final class WarrenBuilder {
 
     private final String name;
-    private final Set<Class<?>> says = new LinkedHashSet<>();
+    private final Set<Class<?>> publishes = new LinkedHashSet<>();
     private final Map<Class<?>, Handler<Object>> handlers = new LinkedHashMap<>();
     private final List<Repeat> repeats = new ArrayList<>();
     private final Map<String, Object> settings = new HashMap<>();
@@ -112,13 +112,13 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** The events that this service says; their names begin with one noun, which no other service's do. */
-    public WarrenBuilder says(Class<?>... events) {
-        says.addAll(List.of(events));
+    /** The events that this service publishes; their names begin with one noun, which no other service's do. */
+    public WarrenBuilder publishes(Class<?>... events) {
+        publishes.addAll(List.of(events));
         return this;
     }
 
-    /** Handles events of a type, whoever says them. */
+    /** Handles events of a type, whoever publishes them. */
     @SuppressWarnings("unchecked") // by their class, events find the handler that was given for it
     public <E> WarrenBuilder on(Class<E> event, Handler<? super E> handler) {
         if (handlers.putIfAbsent(event, (Handler<Object>) handler) != null) {
@@ -128,14 +128,14 @@ public final class WarrenBuilder {
     }
 
     /**
-     * Says an event again and again, once for all instances of the service. Of the times at which none of them runs, one at the most is made up for.
+     * Publishes an event again and again, once for all instances of the service. Of the times at which none of them runs, one at the most is made up for.
      *
      * {@snippet :
      * .repeats(now -> now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS), DayEnded::new)
      * }
      *
-     * @param next the first time after another at which it is to be said
-     * @param event as it is said at that time
+     * @param next the first time after another at which it is to be published
+     * @param event as it is published at that time
      */
     public WarrenBuilder repeats(UnaryOperator<Instant> next, Function<Instant, ?> event) {
         repeats.add(new Repeat(next, event));
@@ -193,9 +193,9 @@ public final class WarrenBuilder {
         DataSource tables = given(database, "database");
         ConnectionFactory connections = given(broker, "broker");
         var events = events();
-        var said = names(says);
+        var published = names(publishes);
         var participant = participant();
-        var contract = events.contract(said);
+        var contract = events.contract(published);
         var clock = new DatabaseClock(Clock.systemUTC());
         // There may be several services in one process.
         var ownMeters = new CompositeMeterRegistry();
@@ -214,17 +214,17 @@ public final class WarrenBuilder {
                         Tracing.none(),
                         clock));
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var sayings = new Sayings(
+        var publisher = new Publisher(
                 participant,
                 contract,
                 tables,
                 clock,
                 Settings.read(OutboxConfiguration.class, source).claimAge(),
                 relay);
-        var service = new Handlers(handlers, sayings, relay);
+        var service = new Handlers(handlers, publisher, relay);
         messaging.serve(participant, contract, service, service);
-        var repeating = new Repeats(name, repeats, sayings, tables, clock);
-        var warren = new Warren(messaging, sayings, service, repeating);
+        var repeating = new Repeats(name, repeats, publisher, tables, clock);
+        var warren = new Warren(messaging, publisher, service, repeating);
         try {
             messaging.awaitTables(patience);
             repeating.start();
@@ -239,7 +239,7 @@ public final class WarrenBuilder {
     }
 
     /**
-     * All that the service says and hears as an AsyncAPI 3 document in JSON, for those who have no records of it. Needs {@code
+     * All that the service publishes and consumes as an AsyncAPI 3 document in JSON, for those who have no records of it. Needs {@code
      * com.github.victools:jsonschema-generator} among the dependencies, if only of a test that writes the document down.
      */
     public String asyncApi() {
@@ -248,11 +248,11 @@ public final class WarrenBuilder {
 
     private Events events() {
         return new Events(
-                json, Stream.concat(says.stream(), handlers.keySet().stream()).toList());
+                json, Stream.concat(publishes.stream(), handlers.keySet().stream()).toList());
     }
 
     private Participant participant() {
-        return new Participant(name, noun(names(says)), names(handlers.keySet()));
+        return new Participant(name, noun(names(publishes)), names(handlers.keySet()));
     }
 
     private static Type rawOf(Type type) {
@@ -271,11 +271,11 @@ public final class WarrenBuilder {
         return events.stream().map(Events::nameOf).collect(Collectors.toSet());
     }
 
-    private String noun(Set<String> said) {
-        var nouns = said.stream().map(Events::nounOf).distinct().sorted().toList();
+    private String noun(Set<String> published) {
+        var nouns = published.stream().map(Events::nounOf).distinct().sorted().toList();
         if (nouns.size() > 1) {
             throw new IllegalArgumentException(
-                    "%s says events about %s: one service says events about one thing, and is the only one that does"
+                    "%s publishes events about %s: one service publishes events about one thing, and is the only one that does"
                             .formatted(name, String.join(" and ", nouns)));
         }
         return nouns.isEmpty() ? name : nouns.getFirst();

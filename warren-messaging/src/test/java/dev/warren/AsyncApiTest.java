@@ -28,14 +28,14 @@ class AsyncApiTest {
     void records_tell_who_says_and_hears_what_and_how_it_looks() throws Exception {
         JsonNode document = new ObjectMapper()
                 .readTree(Warren.service("shop")
-                        .says(OrderPlaced.class)
+                        .publishes(OrderPlaced.class)
                         .on(ParcelSent.class, (sent, transaction) -> {})
                         .asyncApi());
 
         assertThat(document.path("operations"))
                 .hasToString(
-                        "{\"says.order.placed.v1\":{\"action\":\"send\",\"channel\":{\"$ref\":\"#/channels/order.placed.v1\"}},"
-                                + "\"hears.parcel.sent.v1\":{\"action\":\"receive\",\"channel\":{\"$ref\":\"#/channels/parcel.sent.v1\"}}}");
+                        "{\"publishes.order.placed.v1\":{\"action\":\"send\",\"channel\":{\"$ref\":\"#/channels/order.placed.v1\"}},"
+                                + "\"consumes.parcel.sent.v1\":{\"action\":\"receive\",\"channel\":{\"$ref\":\"#/channels/parcel.sent.v1\"}}}");
         assertThat(document.at("/channels/parcel.sent.v1/bindings/amqp/exchange/name")
                         .asText())
                 .isEqualTo("parcel.events");

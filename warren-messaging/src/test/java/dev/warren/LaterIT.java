@@ -33,7 +33,7 @@ class LaterIT {
     private record Heard(Object event, Instant at) {}
 
     private final DataSource books = TestDatabase.fresh().pool();
-    private final List<Heard> heard = new CopyOnWriteArrayList<>();
+    private final List<Heard> consumed = new CopyOnWriteArrayList<>();
 
     @AutoClose
     private final TestVhost vhost = TestBroker.freshVhost();
@@ -43,9 +43,9 @@ class LaterIT {
                 .database(books)
                 .broker(vhost.amqpUri().toString())
                 .meters(new SimpleMeterRegistry())
-                .says(Overdue.class, Counted.class)
-                .on(Overdue.class, (event, transaction) -> heard.add(new Heard(event, Instant.now())))
-                .on(Counted.class, (event, transaction) -> heard.add(new Heard(event, Instant.now())));
+                .publishes(Overdue.class, Counted.class)
+                .on(Overdue.class, (event, transaction) -> consumed.add(new Heard(event, Instant.now())))
+                .on(Counted.class, (event, transaction) -> consumed.add(new Heard(event, Instant.now())));
     }
 
     @Test
@@ -53,17 +53,17 @@ class LaterIT {
         Instant due = Instant.now().plusSeconds(4);
         UUID inAYear;
         try (var library = library().start()) {
-            sayAt(library, due, "Emma");
-            UUID returned = sayAt(library, due, "Persuasion");
-            inAYear = sayAt(library, due.plus(Duration.ofDays(365)), "Ulysses");
+            publishAt(library, due, "Emma");
+            UUID returned = publishAt(library, due, "Persuasion");
+            inAYear = publishAt(library, due.plus(Duration.ofDays(365)), "Ulysses");
             assertThat(cancel(library, returned)).isTrue();
             assertThat(cancel(library, returned)).isFalse();
         }
-        // Whoever runs then says it.
+        // Whoever runs then publishes it.
         try (var library = library().start()) {
-            await().atMost(SOON).until(() -> !heard.isEmpty());
-            assertThat(heard).extracting(Heard::event).containsExactly(new Overdue("Emma"));
-            assertThat(heard.getFirst().at()).isAfterOrEqualTo(due);
+            await().atMost(SOON).until(() -> !consumed.isEmpty());
+            assertThat(consumed).extracting(Heard::event).containsExactly(new Overdue("Emma"));
+            assertThat(consumed.getFirst().at()).isAfterOrEqualTo(due);
             // What is not due is no backlog.
             await().atMost(SOON)
                     .until(() -> library.condition().get("outboxPending").equals(0));
@@ -71,8 +71,8 @@ class LaterIT {
         }
     }
 
-    private UUID sayAt(Warren library, Instant due, String book) throws Exception {
-        return Sql.transact(books, transaction -> library.sayAt(due, transaction, new Overdue(book)));
+    private UUID publishAt(Warren library, Instant due, String book) throws Exception {
+        return Sql.transact(books, transaction -> library.publishAt(due, transaction, new Overdue(book)));
     }
 
     private boolean cancel(Warren library, UUID later) throws Exception {
@@ -86,9 +86,9 @@ class LaterIT {
         try (var one = counting.start();
                 var other = counting.start()) {
             await().atMost(SOON).until(() -> one.isReady() && other.isReady());
-            await().atMost(SOON).until(() -> heard.size() >= 4);
+            await().atMost(SOON).until(() -> consumed.size() >= 4);
         }
-        assertThat(heard).extracting(Heard::event).doesNotHaveDuplicates();
+        assertThat(consumed).extracting(Heard::event).doesNotHaveDuplicates();
     }
 
     @Test

@@ -28,23 +28,23 @@ class MovingInIT {
             execute(old, "create table outbox (id bigserial primary key, payload text)");
             execute(old, "create table orders (id uuid primary key)");
             execute(old, "create schema warren");
-            var heard = new CompletableFuture<OrderPlaced>();
+            var consumed = new CompletableFuture<OrderPlaced>();
             try (var warren = Warren.service("shop")
                     .database(next)
                     .broker(vhost.amqpUri().toString())
                     .meters(new SimpleMeterRegistry())
-                    .says(OrderPlaced.class)
-                    .on(OrderPlaced.class, (order, transaction) -> heard.complete(order))
+                    .publishes(OrderPlaced.class)
+                    .on(OrderPlaced.class, (order, transaction) -> consumed.complete(order))
                     .start()) {
-                execute(old, "insert into outbox (payload) values ('said by the older release')");
+                execute(old, "insert into outbox (payload) values ('published by the older release')");
                 var order = new OrderPlaced(UUID.randomUUID(), "book");
                 Sql.transact(next, transaction -> {
                     Sql.update(transaction, "insert into orders values (?)", order.order());
-                    warren.say(transaction, order);
+                    warren.publish(transaction, order);
                     return order;
                 });
 
-                assertThat(heard.get(30, TimeUnit.SECONDS)).isEqualTo(order);
+                assertThat(consumed.get(30, TimeUnit.SECONDS)).isEqualTo(order);
             }
             assertThat(count(old, "outbox")).as("left to the older release").isEqualTo(1);
             assertThat(count(old, "orders")).isEqualTo(1);

@@ -26,7 +26,7 @@ final class ShopProcess {
         return Warren.service("shop")
                 .database(orders)
                 .broker(broker)
-                .says(OrderPlaced.class)
+                .publishes(OrderPlaced.class)
                 .on(
                         ParcelSent.class,
                         (parcel, transaction) -> Sql.update(
@@ -39,7 +39,7 @@ final class ShopProcess {
     static void place(Warren shop, DataSource orders) throws Exception {
         var id = UUID.randomUUID();
         Sql.transact(orders, transaction -> {
-            shop.say(transaction, new OrderPlaced(id, id.toString()));
+            shop.publish(transaction, new OrderPlaced(id, id.toString()));
             return Sql.update(transaction, "insert into orders (id) values (?)", id);
         });
     }

@@ -43,10 +43,10 @@ class WarrenCrashIT {
                         .database(parcels)
                         .broker(vhost.amqpUri().toString())
                         .meters(new SimpleMeterRegistry())
-                        .says(ParcelSent.class)
+                        .publishes(ParcelSent.class)
                         .on(OrderPlaced.class, (order, transaction) -> {
                             Sql.update(transaction.connection(), "insert into parcels values (?)", order.item());
-                            transaction.say(new ParcelSent(order.order(), order.item()));
+                            transaction.publish(new ParcelSent(order.order(), order.item()));
                         })
                         .start()) {
             var arguments = List.of(

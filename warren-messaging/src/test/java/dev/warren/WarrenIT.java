@@ -58,7 +58,7 @@ class WarrenIT {
         orders = database("create table orders (id uuid primary key, parcel text)");
         parcels = database("create table parcels (item text primary key)");
         shop = service("shop", orders)
-                .says(OrderPlaced.class)
+                .publishes(OrderPlaced.class)
                 .on(ParcelSent.class, (parcel, transaction) -> {
                     Sql.update(
                             transaction.connection(),
@@ -70,7 +70,7 @@ class WarrenIT {
                 .start();
         dispatch = service("dispatch", parcels)
                 .transactions(WarrenIT::inTransaction)
-                .says(ParcelSent.class)
+                .publishes(ParcelSent.class)
                 .on(OrderPlaced.class, (order, transaction) -> pack(order))
                 .start();
     }
@@ -93,7 +93,7 @@ class WarrenIT {
         }
         try {
             Sql.update(PACKING.get(), "insert into parcels (item) values (?)", order.item());
-            dispatch.say(PACKING.get(), new ParcelSent(order.order(), order.item()));
+            dispatch.publish(PACKING.get(), new ParcelSent(order.order(), order.item()));
         } catch (SQLException e) {
             throw new IllegalStateException("not packed", e);
         }
@@ -127,10 +127,10 @@ class WarrenIT {
         try (var transaction = orders.getConnection()) {
             transaction.setAutoCommit(false);
             Sql.update(transaction, "insert into orders (id) values (?)", UUID.randomUUID());
-            shop.say(transaction, new OrderPlaced(UUID.randomUUID(), "never ordered"));
+            shop.publish(transaction, new OrderPlaced(UUID.randomUUID(), "never ordered"));
             transaction.rollback();
             Sql.update(transaction, "insert into orders (id) values (?)", order);
-            shop.say(transaction, new OrderPlaced(order, "book"));
+            shop.publish(transaction, new OrderPlaced(order, "book"));
             transaction.commit();
         }
 
@@ -172,11 +172,11 @@ class WarrenIT {
     @Test
     void what_would_not_be_safe_is_refused_in_words() throws Exception {
         try (var connection = orders.getConnection()) {
-            assertThatThrownBy(() -> shop.say(connection, new OrderPlaced(UUID.randomUUID(), "book")))
+            assertThatThrownBy(() -> shop.publish(connection, new OrderPlaced(UUID.randomUUID(), "book")))
                     .hasMessageContaining("setAutoCommit(false)");
             connection.setAutoCommit(false);
-            assertThatThrownBy(() -> shop.say(connection, new ParcelSent(UUID.randomUUID(), "book")))
-                    .hasMessageContaining("says(ParcelSent.class)");
+            assertThatThrownBy(() -> shop.publish(connection, new ParcelSent(UUID.randomUUID(), "book")))
+                    .hasMessageContaining("publishes(ParcelSent.class)");
             connection.rollback();
         }
     }
@@ -208,10 +208,10 @@ class WarrenIT {
         assertThatThrownBy(() -> Warren.service("shop").broker("localhost"))
                 .hasMessageContaining("amqp://user:password@host:5672/vhost");
         assertThatThrownBy(() -> service("shop", orders)
-                        .says(OrderPlaced.class, ParcelSent.class)
+                        .publishes(OrderPlaced.class, ParcelSent.class)
                         .start())
-                .hasMessageContaining("shop says events about order and parcel");
-        assertThatThrownBy(() -> service("shop", orders).says(String.class).start())
+                .hasMessageContaining("shop publishes events about order and parcel");
+        assertThatThrownBy(() -> service("shop", orders).publishes(String.class).start())
                 .hasMessageContaining("java.lang.String cannot be an event");
         var nowhere = new PGSimpleDataSource();
         nowhere.setPortNumbers(new int[] {Ports.anyFree()});
@@ -228,7 +228,7 @@ class WarrenIT {
 
     private static void place(String item) throws SQLException {
         Sql.transact(orders, transaction -> {
-            shop.say(transaction, new OrderPlaced(UUID.randomUUID(), item));
+            shop.publish(transaction, new OrderPlaced(UUID.randomUUID(), item));
             return item;
         });
     }

@@ -33,7 +33,7 @@ import org.springframework.util.ReflectionUtils;
 /** What an application says of itself by its beans, its records and its properties. */
 record Application(ConfigurableListableBeanFactory beans, Environment environment, TransactionOperations transactions) {
 
-    /** With what it says, hears and sets; database and broker are for the caller to add. */
+    /** With what it publishes, consumes and sets; database and broker are for the caller to add. */
     WarrenBuilder describe() {
         String name = environment.getProperty("spring.application.name", "");
         if (name.isBlank()) {
@@ -41,9 +41,9 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                     "spring.application.name must be set: the application's queue is called so, for all its instances");
         }
         var builder = Warren.service(name);
-        var heard = listeners();
-        heard.forEach((event, listener) -> builder.on(event, (it, transaction) -> call(listener, it)));
-        builder.says(said(heard.keySet()));
+        var consumed = listeners();
+        consumed.forEach((event, listener) -> builder.on(event, (it, transaction) -> call(listener, it)));
+        builder.publishes(published(consumed.keySet()));
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .forEach(setting -> Binder.get(environment)
@@ -89,15 +89,15 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
     }
 
     /**
-     * The events that it declares about its own noun: that of those it does not hear, or the only one there is. Where it hears all, and those of
-     * others are among them, {@code warren.says} names it.
+     * The events that it declares about its own noun: that of those it does not consume, or the only one there is. Where it consumes all, and those of
+     * others are among them, {@code warren.publishes} names it.
      */
-    private Class<?>[] said(Set<Class<?>> heard) {
+    private Class<?>[] published(Set<Class<?>> consumed) {
         var declared = declared();
         var own = Binder.get(environment)
-                .bind("warren.says", String.class)
+                .bind("warren.publishes", String.class)
                 .map(Set::of)
-                .orElseGet(() -> nouns(declared.stream().filter(event -> !heard.contains(event))));
+                .orElseGet(() -> nouns(declared.stream().filter(event -> !consumed.contains(event))));
         var all = nouns(declared.stream());
         var nouns = own.isEmpty() && all.size() == 1 ? all : own;
         return declared.stream().filter(event -> nouns.contains(noun(event))).toArray(Class<?>[]::new);

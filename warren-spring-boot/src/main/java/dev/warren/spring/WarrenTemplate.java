@@ -18,12 +18,12 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Says events in the transactions of the application. It hears them from when all beans are there, which is after the application's own migrations,
+ * Publishes events in the transactions of the application. It consumes them from when all beans are there, which is after the application's own migrations,
  * until no request is served any more. Thread-safe.
  */
 public final class WarrenTemplate implements SmartLifecycle {
 
-    /** Begins before the web server, whose requests say events, and ends after it. */
+    /** Begins before the web server, whose requests publish events, and ends after it. */
     private static final int BEFORE_REQUESTS = DEFAULT_PHASE - 4096;
 
     private final DataSource database;
@@ -40,28 +40,28 @@ public final class WarrenTemplate implements SmartLifecycle {
     }
 
     /**
-     * Says an event with whatever else the caller's transaction changes: it goes out soon after the commit, and never after a rollback.
+     * Publishes an event with whatever else the caller's transaction changes: it goes out soon after the commit, and never after a rollback.
      *
      * @throws IllegalStateException if there is no transaction on the application's database
-     * @throws IllegalArgumentException if the application does not say such events
+     * @throws IllegalArgumentException if the application does not publish such events
      */
-    public void say(Object event) {
-        inTransaction("say " + event.getClass().getSimpleName(), transaction -> {
-            warren().say(transaction, event);
+    public void publish(Object event) {
+        inTransaction("publish " + event.getClass().getSimpleName(), transaction -> {
+            warren().publish(transaction, event);
             return event;
         });
     }
 
     /**
-     * Says an event later, if the caller's transaction is committed: soon after it is due, whichever instance of the application runs then.
+     * Publishes an event later, if the caller's transaction is committed: soon after it is due, whichever instance of the application runs then.
      *
      * @return what {@link #cancel} takes
      */
-    public UUID sayAt(Instant due, Object event) {
-        return inTransaction("say " + event.getClass().getSimpleName(), it -> warren().sayAt(due, it, event));
+    public UUID publishAt(Instant due, Object event) {
+        return inTransaction("publish " + event.getClass().getSimpleName(), it -> warren().publishAt(due, it, event));
     }
 
-    /** Takes back what {@link #sayAt} was to say, with the caller's transaction; false if it was due already. */
+    /** Takes back what {@link #publishAt} was to publish, with the caller's transaction; false if it was due already. */
     public boolean cancel(UUID later) {
         return inTransaction("take an event back", it -> warren().cancel(it, later));
     }
@@ -75,7 +75,7 @@ public final class WarrenTemplate implements SmartLifecycle {
         Warren warren = started.getNow(null);
         if (warren == null) {
             throw new IllegalStateException(
-                    "events are said once all beans are there: not in a constructor or @PostConstruct");
+                    "events are published once all beans are there: not in a constructor or @PostConstruct");
         }
         return warren;
     }
@@ -112,12 +112,12 @@ public final class WarrenTemplate implements SmartLifecycle {
     }
 
     private void handle(Sql.Work<?> events) {
-        // A handler may want to say something.
+        // A handler may want to publish something.
         started.join();
         transactions.executeWithoutResult(status -> inTransaction("handle events", events));
     }
 
-    /** Takes no more events, finishes those that were taken, and publishes what was said. */
+    /** Takes no more events, finishes those that were taken, and publishes what was published. */
     @Override
     public void stop() {
         running = false;

@@ -1,4 +1,4 @@
-/** Warren in a Spring Boot application: {@link dev.warren.spring.WarrenTemplate} says events, {@link dev.warren.spring.WarrenListener} hears them. */
+/** Warren in a Spring Boot application: {@link dev.warren.spring.WarrenTemplate} publishes events, {@link dev.warren.spring.WarrenListener} consumes them. */
 @NullMarked
 package dev.warren.spring;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** Takes orders, and packs them when it hears of them. */
+/** Takes orders, and packs them when it consumes them. */
 @Controller("/orders")
 @ExecuteOn(TaskExecutors.BLOCKING)
 public class Orders {
@@ -33,7 +33,7 @@ public class Orders {
         warren = Warren.service("shop")
                 .database(DelegatingDataSource.unwrapDataSource(database))
                 .broker(broker)
-                .says(OrderPlaced.class)
+                .publishes(OrderPlaced.class)
                 .on(OrderPlaced.class, (placed, handling) -> pack(handling.connection(), placed))
                 .start();
     }
@@ -48,7 +48,7 @@ public class Orders {
             insert.setString(2, item);
             insert.executeUpdate();
         }
-        warren.say(transaction, new OrderPlaced(order, item));
+        warren.publish(transaction, new OrderPlaced(order, item));
         return order;
     }
 

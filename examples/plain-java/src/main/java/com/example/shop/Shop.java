@@ -18,7 +18,7 @@ public final class Shop implements AutoCloseable {
         warren = Warren.service("shop")
                 .database(database)
                 .broker(broker)
-                .says(OrderPlaced.class)
+                .publishes(OrderPlaced.class)
                 .on(ParcelSent.class, (sent, transaction) -> markAsSent(transaction.connection(), sent))
                 .start();
     }
@@ -33,7 +33,7 @@ public final class Shop implements AutoCloseable {
                 insert.setString(2, item);
                 insert.executeUpdate();
             }
-            warren.say(transaction, new OrderPlaced(order, item));
+            warren.publish(transaction, new OrderPlaced(order, item));
             transaction.commit();
         }
         return order;

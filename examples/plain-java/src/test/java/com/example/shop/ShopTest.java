@@ -18,16 +18,16 @@ import org.junit.jupiter.api.Test;
 class ShopTest {
 
     @Test
-    void an_order_is_sent_by_who_hears_of_it(DataSource orders, DataSource parcels, TestVhost vhost) throws Exception {
+    void an_order_is_sent_by_whoever_consumes_it(DataSource orders, DataSource parcels, TestVhost vhost) throws Exception {
         execute(orders, "create table orders (id uuid primary key, item text not null, parcel text)");
         var sent = new LinkedBlockingQueue<String>();
         try (var shop = new Shop(orders, vhost.amqpUri().toString());
                 var dispatch = Warren.service("dispatch")
                         .database(parcels)
                         .broker(vhost.amqpUri().toString())
-                        .says(ParcelSent.class)
+                        .publishes(ParcelSent.class)
                         .on(OrderPlaced.class, (order, transaction) -> {
-                            transaction.say(new ParcelSent(order.order(), "parcel of a " + order.item()));
+                            transaction.publish(new ParcelSent(order.order(), "parcel of a " + order.item()));
                             sent.add(order.item());
                         })
                         .start()) {

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 // manual:begin
-/** Takes orders, and packs them when it hears of them. */
+/** Takes orders, and packs them when it consumes them. */
 @RestController
 public class Orders {
 
@@ -31,7 +31,7 @@ public class Orders {
     public UUID place(@RequestParam String item) {
         var order = UUID.randomUUID();
         database.update("insert into orders (id, item) values (?, ?)", order, item);
-        warren.say(new OrderPlaced(order, item));
+        warren.publish(new OrderPlaced(order, item));
         return order;
     }
 

@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A shop that keeps its orders with JPA and its parcels with JDBC, and packs what it hears of. */
+/** A shop that keeps its orders with JPA and its parcels with JDBC, and packs what it consumes of. */
 class ShopIT {
 
     @Event("order.placed.v1")
@@ -68,7 +68,7 @@ class ShopIT {
             var order = new Order();
             order.id = UUID.randomUUID();
             orders.persist(order);
-            warren.say(new OrderPlaced(order.id, item));
+            warren.publish(new OrderPlaced(order.id, item));
             if (item.isEmpty()) {
                 throw new IllegalArgumentException("an order of nothing");
             }
@@ -161,7 +161,7 @@ class ShopIT {
 
     @Test
     void an_event_without_a_transaction_is_refused() {
-        assertThatThrownBy(() -> warren.say(new OrderPlaced(UUID.randomUUID(), "book")))
+        assertThatThrownBy(() -> warren.publish(new OrderPlaced(UUID.randomUUID(), "book")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("@Transactional");
     }

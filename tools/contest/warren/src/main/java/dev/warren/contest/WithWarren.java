@@ -21,7 +21,7 @@ final class WithWarren implements Contestant {
         this.warren = Warren.service("shop")
                 .database(database)
                 .broker(broker)
-                .says(OrderPlaced.class)
+                .publishes(OrderPlaced.class)
                 .start();
     }
 
@@ -34,7 +34,7 @@ final class WithWarren implements Contestant {
         try (var transaction = database.getConnection()) {
             transaction.setAutoCommit(false);
             Contestant.insert(transaction, order);
-            warren.say(transaction, new OrderPlaced(order, item));
+            warren.publish(transaction, new OrderPlaced(order, item));
             transaction.commit();
         }
     }

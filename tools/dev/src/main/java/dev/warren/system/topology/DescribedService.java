@@ -109,7 +109,7 @@ public record DescribedService(
             throw new LocalException("NOT_BUILT", folder + " is not built: mvn -f " + folder + " package -DskipTests");
         }
         return constant(folder)
-                .map(it -> built(folder, it, words.says()))
+                .map(it -> built(folder, it, words.publishes()))
                 .orElseThrow(() -> new LocalException(
                         "NO_SERVICE",
                         "the <mainClass> of %s/pom.xml has no constant that is a Participant: give it one, or describe the service in %s, for example%n%s"
@@ -164,8 +164,8 @@ public record DescribedService(
     private record Words(
             @Nullable String name,
             @Nullable String noun,
-            Set<String> hears,
-            Set<String> says,
+            Set<String> consumes,
+            Set<String> publishes,
             boolean database,
             @Nullable String run) {
 
@@ -174,14 +174,14 @@ public record DescribedService(
         static final String EXAMPLE = """
                 name: points-service
                 noun: points
-                hears: [order.confirmed.v1]
-                says: [points.earned.v1]
+                consumes: [order.confirmed.v1]
+                publishes: [points.earned.v1]
                 database: true
                 run: python3 points.py""";
 
         Words {
-            hears = Objects.requireNonNullElse(hears, Set.of());
-            says = Objects.requireNonNullElse(says, Set.of());
+            consumes = Objects.requireNonNullElse(consumes, Set.of());
+            publishes = Objects.requireNonNullElse(publishes, Set.of());
         }
 
         static Words in(Path file) {
@@ -205,18 +205,18 @@ public record DescribedService(
             Path file = folder.resolve(FILE);
             String itsName = require(file, "name", name, NAME, "points-service");
             String itsNoun = require(file, "noun", noun, NAME, "points");
-            Stream.concat(hears.stream(), says.stream())
+            Stream.concat(consumes.stream(), publishes.stream())
                     .forEach(type -> require(file, "an event", type, TYPE, "order.confirmed.v1"));
-            says.stream()
+            publishes.stream()
                     .filter(type -> !type.startsWith(itsNoun + "."))
                     .findFirst()
                     .ifPresent(type -> {
                         throw bad(
                                 file,
-                                "says %s, but what it says must begin with its noun, %s".formatted(type, itsNoun));
+                                "publishes %s, but what it publishes must begin with its noun, %s".formatted(type, itsNoun));
                     });
             String command = require(file, "run: a command", run, COMMAND, "python3 points.py");
-            return new DescribedService(folder, new Participant(itsName, itsNoun, hears), says, database, command);
+            return new DescribedService(folder, new Participant(itsName, itsNoun, consumes), publishes, database, command);
         }
 
         private static String require(Path file, String what, @Nullable String value, Pattern pattern, String example) {

@@ -25,7 +25,7 @@ class GuestsTest {
             Path own = Files.createDirectories(folder.resolve(name));
             Files.writeString(
                     own.resolve("service.yml"),
-                    "{name: %s, noun: %s, hears: [%s], says: [%s.seen.v1], run: ./it}"
+                    "{name: %s, noun: %s, consumes: [%s], publishes: [%s.seen.v1], run: ./it}"
                             .formatted(name, noun, hears, noun));
             return own;
         } catch (IOException e) {

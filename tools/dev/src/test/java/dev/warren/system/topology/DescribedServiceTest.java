@@ -65,7 +65,7 @@ class DescribedServiceTest {
         assertThat(described.database()).isEqualTo("points");
         assertThat(described.isOfEngine()).isTrue();
 
-        write("service.yml", "says: points.earned.v1");
+        write("service.yml", "publishes: points.earned.v1");
         assertThat(DescribedService.in(folder).says()).containsExactly("points.earned.v1");
     }
 
@@ -75,7 +75,7 @@ class DescribedServiceTest {
                 # Written in another language.
                 name: stock
                 noun: item
-                hears:
+                consumes:
                   - order.placed.v2
                   - order.cancelled.v1
                 run: python3 -u stock.py
@@ -91,11 +91,11 @@ class DescribedServiceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name: stock, noun: item, run: ./stock, hear: a.b.v1       | may say name, noun, hears, says, database, run but says hear
+            name: stock, noun: item, run: ./stock, hear: a.b.v1       | may say name, noun, consumes, publishes, database, run but says hear
             name: Stock, noun: item, run: ./stock                     | must give name such as points-service but gives Stock
             name: stock, run: ./stock                                 | must give noun such as points but gives null
-            name: stock, noun: item, run: ./stock, hears: confirmed   | must give an event such as order.confirmed.v1 but gives confirmed
-            name: stock, noun: item, run: ./stock, says: order.got.v1 | says order.got.v1, but what it says must begin with its noun, item
+            name: stock, noun: item, run: ./stock, consumes: confirmed   | must give an event such as order.confirmed.v1 but gives confirmed
+            name: stock, noun: item, run: ./stock, publishes: order.got.v1 | publishes order.got.v1, but what it publishes must begin with its noun, item
             name: stock, noun: item, run: ' '                         | must give run: a command such as python3 points.py but gives
             name: stock, noun: [item                                  | cannot be read
             """)

@@ -66,7 +66,7 @@ class UpAndDownIT {
         Files.writeString(own.resolve("service.yml"), """
                 name: stock
                 noun: item
-                hears: order.placed.v2
+                consumes: order.placed.v2
                 database: true
                 run: "'%s/bin/java' -jar stock.jar"
                 """.formatted(System.getProperty("java.home")));

@@ -33,12 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is said in transactions that others commit. Nobody tells when they do: while something is said, the outbox is asked every few milliseconds
+ * What is published in transactions that others commit. Nobody tells when they do: while something is published, the outbox is asked every few milliseconds
  * what of it is there, for all transactions in one question. What is not committed within seconds is left to the outbox's sweep, if it ever is.
  */
-final class Sayings implements AutoCloseable {
+final class Publisher implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(Sayings.class);
+    private static final Logger log = LoggerFactory.getLogger(Publisher.class);
 
     /** Between two questions about what is not committed yet; each time twice as long. */
     private static final int LONGEST_PAUSE_MILLIS = 50;
@@ -51,7 +51,7 @@ final class Sayings implements AutoCloseable {
 
     private static final int MOST_FOLLOWED = 10_000;
 
-    private record Saying(Message message, long since) {}
+    private record Followed(Message message, long since) {}
 
     private final EventMessages<Object> messages;
     private final DataSource database;
@@ -61,15 +61,15 @@ final class Sayings implements AutoCloseable {
     private final Outbox outbox = new Outbox();
     private final TimeBasedEpochGenerator ids = Generators.timeBasedEpochGenerator();
     private final AtomicLong last = new AtomicLong();
-    private final LinkedBlockingQueue<Saying> said = new LinkedBlockingQueue<>(MOST_FOLLOWED);
+    private final LinkedBlockingQueue<Followed> published = new LinkedBlockingQueue<>(MOST_FOLLOWED);
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
-    private final Thread follower = Waits.thread("sayings", this::follow);
+    private final Thread follower = Waits.thread("publisher", this::follow);
 
     /**
      * @param claimAge at which the outbox's sweep takes what nobody has relayed
      * @param relay takes over what is committed; never blocks
      */
-    Sayings(
+    Publisher(
             Participant participant,
             Contract<Object> contract,
             DataSource database,
@@ -121,7 +121,7 @@ final class Sayings implements AutoCloseable {
             throws SQLException {
         if (transaction.getAutoCommit()) {
             throw new IllegalStateException(
-                    "%s needs a transaction, to be said with what caused it: call setAutoCommit(false) before"
+                    "%s needs a transaction, to be published with what caused it: call setAutoCommit(false) before"
                             .formatted(said.event().getClass().getSimpleName()));
         }
         var message = messages.write(id, said, causation, trace);
@@ -136,30 +136,30 @@ final class Sayings implements AutoCloseable {
     /** Relays it as soon as it is committed; never blocks. */
     void follow(Message stored) {
         // One that finds no room is for the sweep, like those that find none at the relay.
-        said.offer(new Saying(stored, System.nanoTime()));
+        published.offer(new Followed(stored, System.nanoTime()));
     }
 
     private void follow() throws InterruptedException {
-        var open = new ArrayList<Saying>();
+        var open = new ArrayList<Followed>();
         int millis = LONGEST_PAUSE_MILLIS;
         int together = 0;
         while (!closing.isDone()) {
-            var next = said.poll(millis, TimeUnit.MILLISECONDS);
+            var next = published.poll(millis, TimeUnit.MILLISECONDS);
             if (next != null) {
                 open.add(next);
                 Waits.happens(closing, Duration.ofMillis(Math.clamp(together, 1, LONGEST_REST_MILLIS)));
-                said.drainTo(open);
+                published.drainTo(open);
                 millis = 0;
             }
             together = relayCommitted(open);
             millis = open.isEmpty() ? LONGEST_PAUSE_MILLIS : Math.clamp(2 * millis, 1, LONGEST_PAUSE_MILLIS);
         }
-        said.drainTo(open);
+        published.drainTo(open);
         relayCommitted(open);
     }
 
     /** @return how many there were */
-    private int relayCommitted(List<Saying> open) {
+    private int relayCommitted(List<Followed> open) {
         if (open.isEmpty()) {
             return 0;
         }
@@ -168,14 +168,14 @@ final class Sayings implements AutoCloseable {
             var there = new HashSet<>(
                     Sql.select(database, "select id from outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
             relay.accept(open.stream()
-                    .map(Saying::message)
+                    .map(Followed::message)
                     .filter(it -> there.contains(it.id()))
                     .toList());
             long now = System.nanoTime();
             open.removeIf(it -> there.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
             return there.size();
         } catch (SQLException | RuntimeException e) {
-            log.warn("what was said waits for the outbox's sweep: {}", e.getMessage());
+            log.warn("what was published waits for the outbox's sweep: {}", e.getMessage());
             open.clear();
             return 0;
         }
