@@ -14,11 +14,22 @@
             <url>https://www.apache.org/licenses/LICENSE-2.0</url>
         </license>
     </licenses>
+    <developers>
+        <developer>
+            <name>The Warren project</name>
+        </developer>
+    </developers>
+    <url>${warren.repository}</url>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${warren.repository}</connection>
+        <url>${warren.repository}</url>
+    </scm>
 
     <modules>
         <module>events-schema</module>
         <module>warren-testkit</module>
         <module>warren-messaging</module>
+        <module>warren-simulation</module>
         <module>messaging</module>
         <module>warren-spring-boot</module>
         <module>warren-micronaut</module>
@@ -34,6 +45,8 @@
     </modules>
 
     <properties>
+        <!-- Whoever publishes the artifacts writes the public address of this repository here. -->
+        <warren.repository>https://example.org/warren</warren.repository>
         <!-- Of each JVM that runs tests; their long forms ask for more. -->
         <test.heap>512m</test.heap>
         <!-- Other digits, another i and a summer in December: what depends on the machine's language or place shows here. -->
@@ -45,6 +58,8 @@
         <test.classes>concurrent</test.classes>
         <!-- How many of the latter at a time, those included that wait for one another. -->
         <test.threads>4</test.threads>
+        <!-- On the module path; each library has its own. -->
+        <module.name>dev.warren.program</module.name>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>21</maven.compiler.release>
@@ -285,6 +300,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.warren</groupId>
+                <artifactId>warren-simulation</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
                 <artifactId>messaging</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -435,6 +455,13 @@
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.0</version>
+                    <configuration>
+                        <archive>
+                            <manifestEntries>
+                                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                            </manifestEntries>
+                        </archive>
+                    </configuration>
                 </plugin>
             </plugins>
         </pluginManagement>
@@ -544,6 +571,7 @@
                 <module>examples/plain-java</module>
                 <module>examples/spring-boot</module>
                 <module>examples/micronaut</module>
+                <module>tools/released</module>
             </modules>
         </profile>
         <profile>

@@ -11,6 +11,10 @@
     <name>Warren: events-schema</name>
     <description>What is said: event records, their JSON Schemas and golden examples. Knows no framework and no broker.</description>
 
+    <properties>
+        <module.name>dev.warren.events</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

@@ -11,6 +11,10 @@
     <name>Warren: messaging in Micronaut</name>
     <description>The beans of warren-messaging, its settings, its health, and the check of all settings of a service.</description>
 
+    <properties>
+        <module.name>dev.warren.messaging.beans</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>dev.warren</groupId>

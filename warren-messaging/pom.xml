@@ -11,6 +11,10 @@
     <name>Warren: messaging</name>
     <description>How events travel: decide, outbox, inbox, batches, dead letters, request/reply, registry. Plain Java, for whatever it runs in.</description>
 
+    <properties>
+        <module.name>dev.warren.messaging</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>com.rabbitmq</groupId>

@@ -12,6 +12,7 @@
     <description>How a service is asked: problems, strict JSON, pages, request ids, operations endpoints. Knows no business event.</description>
 
     <properties>
+        <module.name>dev.warren.edge</module.name>
         <!-- They mostly wait for each other's answers. -->
         <test.units>concurrent</test.units>
     </properties>

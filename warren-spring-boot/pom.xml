@@ -12,7 +12,11 @@
     <description>Events published and consumed in the transactions of a Spring Boot application.</description>
 
     <properties>
+        <module.name>dev.warren.spring</module.name>
         <spring-boot.version>4.2.0</spring-boot.version>
+        <spring-modulith.version>2.1.1</spring-modulith.version>
+        <!-- Two applications that start at once would both set up the one log. -->
+        <test.classes>same_thread</test.classes>
     </properties>
 
     <dependencyManagement>
@@ -54,6 +58,18 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-data-jpa</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-jdbc</artifactId>
+            <version>${spring-modulith.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.modulith</groupId>
+            <artifactId>spring-modulith-events-jackson</artifactId>
+            <version>${spring-modulith.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

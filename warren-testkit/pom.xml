@@ -11,6 +11,10 @@
     <name>Warren: test kit</name>
     <description>The real broker, database and mailbox on one machine, for local runs and for tests.</description>
 
+    <properties>
+        <module.name>dev.warren.local</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

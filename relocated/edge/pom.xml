@@ -9,13 +9,17 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>edge</artifactId>
-    <packaging>pom</packaging>
     <name>Warren: edge</name>
     <description>The earlier name of warren-micronaut: whoever depends on it gets that.</description>
 
-    <distributionManagement>
-        <relocation>
+    <properties>
+        <module.name>dev.warren.relocated.edge</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-micronaut</artifactId>
-        </relocation>
-    </distributionManagement>
+        </dependency>
+    </dependencies>
 </project>

@@ -9,13 +9,17 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>local</artifactId>
-    <packaging>pom</packaging>
     <name>Warren: local</name>
     <description>The earlier name of warren-testkit: whoever depends on it gets that.</description>
 
-    <distributionManagement>
-        <relocation>
+    <properties>
+        <module.name>dev.warren.relocated.local</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
-        </relocation>
-    </distributionManagement>
+        </dependency>
+    </dependencies>
 </project>

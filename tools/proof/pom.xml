@@ -23,6 +23,10 @@
     <dependencies>
         <dependency>
             <groupId>dev.warren</groupId>
+            <artifactId>warren-simulation</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>dev</artifactId>
         </dependency>
         <!-- Run as a process of its own. -->

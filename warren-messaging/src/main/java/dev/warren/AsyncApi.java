@@ -46,11 +46,16 @@ final class AsyncApi {
     }
 
     private void add(String name, Class<?> event) {
+        String own = event.getAnnotation(Event.class).schema();
         document.withObject("/components/messages")
                 .putObject(name)
                 .put("name", name)
                 .put("contentType", "application/json")
-                .set("payload", schemas.generateSchema(event));
+                .set(
+                        "payload",
+                        own.isEmpty()
+                                ? schemas.generateSchema(event)
+                                : document.objectNode().put("$ref", own));
         var channel = document.withObject("/channels").putObject(name).put("address", name);
         channel.putObject("messages").putObject(name).put("$ref", "#/components/messages/" + name);
         var amqp = channel.putObject("bindings").putObject("amqp").put("is", "routingKey");

@@ -28,6 +28,8 @@ final class Events {
     private final ObjectMapper json;
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> types = new LinkedHashMap<>();
+    private final Map<String, URI> schemas = new HashMap<>();
+    private final Map<String, String> aliases = new HashMap<>();
 
     /** What each is about: looked up once, as that costs more than all the rest of publishing it. */
     private final Map<Class<?>, Method> subjects = new HashMap<>();
@@ -45,6 +47,14 @@ final class Events {
                     .formatted(name, other.getName(), event.getName()));
         }
         names.put(event, name);
+        var declared = event.getAnnotation(Event.class);
+        schemas.put(name, URI.create(declared.schema().isEmpty() ? "urn:event:" + name : declared.schema()));
+        for (String alias : declared.aliases()) {
+            if (!aliases.computeIfAbsent(alias, it -> name).equals(name)) {
+                throw new IllegalArgumentException(
+                        "%s is an alias of %s and of %s: take it from one".formatted(alias, aliases.get(alias), name));
+            }
+        }
         var subject = event.getRecordComponents()[0].getAccessor();
         subject.setAccessible(true);
         subjects.put(event, subject);
@@ -66,6 +76,10 @@ final class Events {
         return named.value();
     }
 
+    static boolean isOrdered(Class<?> event) {
+        return event.getAnnotation(Event.class).ordered();
+    }
+
     /** By name, in the order in which they were given. */
     Map<String, Class<?>> types() {
         return Collections.unmodifiableMap(types);
@@ -81,12 +95,13 @@ final class Events {
         return new Contract<>(
                 published,
                 event -> name(event, published),
-                name -> URI.create("urn:event:" + name),
+                schemas::get,
                 this::read,
                 (name, event) -> write(event),
                 this::subject,
                 event -> Optional.empty(),
-                Privacy.NONE);
+                Privacy.NONE,
+                aliases);
     }
 
     private String name(Object event, Set<String> published) {

@@ -4,7 +4,9 @@ import dev.warren.Warren.Handler;
 import dev.warren.Warren.Transaction;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.Occurrence;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
@@ -41,6 +43,7 @@ final class Handlers
     }
 
     private final Map<Class<?>, Handler<Object>> handlers;
+    private final Map<Class<?>, Retries> retries;
     private final Publisher publisher;
     private final Consumer<List<Message>> relay;
     private final AtomicLong arrived = new AtomicLong();
@@ -53,8 +56,13 @@ final class Handlers
     /** While a handler is at work. */
     private volatile @Nullable Step current;
 
-    Handlers(Map<Class<?>, Handler<Object>> handlers, Publisher publisher, Consumer<List<Message>> relay) {
+    Handlers(
+            Map<Class<?>, Handler<Object>> handlers,
+            Map<Class<?>, Retries> retries,
+            Publisher publisher,
+            Consumer<List<Message>> relay) {
         this.handlers = Map.copyOf(handlers);
+        this.retries = Map.copyOf(retries);
         this.publisher = publisher;
         this.relay = relay;
     }
@@ -72,6 +80,11 @@ final class Handlers
     @Override
     public Decision<Received, Void> decide(@Nullable Received state, Received input, Instant now) {
         return Decision.become(input);
+    }
+
+    @Override
+    public Retries retries(Received input) {
+        return retries.getOrDefault(input.event().getClass(), Retries.USUAL);
     }
 
     /** A batch that was rolled back begins anew. */
@@ -101,6 +114,7 @@ final class Handlers
                 current = null;
             }
         }
+        FailPoint.BEFORE_HANDLERS_COMMIT.reached();
     }
 
     /**
@@ -116,7 +130,11 @@ final class Handlers
 
     @Override
     public void committed(Collection<Change<Received>> changes) {
-        relay.accept(List.copyOf(published));
+        // A batch without inputs loads nothing: what is here then is of one that was rolled back.
+        if (!changes.isEmpty()) {
+            FailPoint.AFTER_HANDLERS_COMMIT.reached();
+            relay.accept(List.copyOf(published));
+        }
         published.clear();
     }
 

@@ -3,6 +3,7 @@ package dev.warren;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
+import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.MessageSize;
@@ -10,6 +11,7 @@ import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.outbox.Outbox;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
@@ -54,6 +56,7 @@ final class Publisher implements AutoCloseable {
     private record Followed(Message message, long since) {}
 
     private final EventMessages<Object> messages;
+    private final Contract<Object> contract;
     private final DataSource database;
     private final Clock clock;
     private final Duration claimAge;
@@ -77,6 +80,7 @@ final class Publisher implements AutoCloseable {
             Duration claimAge,
             Consumer<List<Message>> relay) {
         this.messages = new EventMessages<>(participant, contract);
+        this.contract = contract;
         this.database = database;
         this.clock = clock;
         this.claimAge = claimAge;
@@ -89,7 +93,11 @@ final class Publisher implements AutoCloseable {
             throws SQLException {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         long sequence = last.updateAndGet(before -> Math.max(before + 1, micros(now)));
-        var message = write(transaction, ids.generate(), new Said(event, sequence, now), causation, trace);
+        var message =
+                write(transaction, ids.construct(now.toEpochMilli()), new Said(event, sequence, now), causation, trace);
+        if (Events.isOrdered(event.getClass())) {
+            message = Predecessors.name(transaction, contract.subject().apply(event), message, now);
+        }
         outbox.insertNew(transaction, message, now);
         return message;
     }
@@ -135,6 +143,7 @@ final class Publisher implements AutoCloseable {
 
     /** Relays it as soon as it is committed; never blocks. */
     void follow(Message stored) {
+        FailPoint.BEFORE_CALLERS_COMMIT.reached();
         // One that finds no room is for the sweep, like those that find none at the relay.
         published.offer(new Followed(stored, System.nanoTime()));
     }
@@ -167,6 +176,9 @@ final class Publisher implements AutoCloseable {
             var ids = open.stream().map(it -> it.message().id()).toList();
             var there = new HashSet<>(
                     Sql.select(database, "select id from outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
+            if (!there.isEmpty()) {
+                FailPoint.AFTER_CALLERS_COMMIT.reached();
+            }
             relay.accept(open.stream()
                     .map(Followed::message)
                     .filter(it -> there.contains(it.id()))

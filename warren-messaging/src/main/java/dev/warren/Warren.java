@@ -1,14 +1,31 @@
 package dev.warren;
 
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.Settings;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.registry.Registry;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.messaging.requests.Request;
+import dev.warren.messaging.requests.Requests;
 import io.opentelemetry.api.trace.Span;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Events between services, with nothing lost and nothing done twice, on the PostgreSQL that a service has already and any RabbitMQ:
@@ -36,11 +53,51 @@ public final class Warren implements AutoCloseable {
     private final Handlers handling;
     private final Repeats repeats;
 
-    Warren(Messaging messaging, Publisher publisher, Handlers handling, Repeats repeats) {
-        this.messaging = messaging;
-        this.publisher = publisher;
-        this.handling = handling;
-        this.repeats = repeats;
+    private final Description service;
+    private final Messaging.Surroundings surroundings;
+    private @Nullable Requests requests;
+
+    Warren(Description service, Settings.Source settings, Messaging.Surroundings surroundings) {
+        this.service = service;
+        this.surroundings = surroundings;
+        messaging = new Messaging(settings, surroundings);
+        Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
+        var claimAge = Settings.read(OutboxConfiguration.class, settings).claimAge();
+        publisher = new Publisher(
+                service.participant(),
+                service.contract(),
+                surroundings.database(),
+                surroundings.clock(),
+                claimAge,
+                relay);
+        handling = new Handlers(service.handlers, service.retries, publisher, relay);
+        repeats = new Repeats(service.name, service.repeats, publisher, surroundings.database(), surroundings.clock());
+    }
+
+    Commands<?, ?> serveHandlers(Messaging engine) {
+        return engine.serve(service.participant(), service.contract(), handling, handling);
+    }
+
+    /** Blocks until the tables are there; nothing is left running if it fails. */
+    <C> C start(Function<Messaging, C> serve, Duration patience) throws InterruptedException {
+        try {
+            C commands = serve.apply(messaging);
+            var formats = new Formats(new JavaTimeModule());
+            requests = messaging.asking(formats);
+            messaging.awaitTables(patience);
+            if (!service.answers.isEmpty()) {
+                messaging.answer(formats, service.answers);
+            }
+            heldEvents().keepOrderOf(service.consumedInOrder(), () -> awaitBroker(patience));
+            repeats.start();
+            return commands;
+        } catch (InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        } catch (SQLException e) {
+            close();
+            throw new IllegalStateException("%s cannot start: %s".formatted(service.name, e.getMessage()), e);
+        }
     }
 
     /** What becomes of an event; may store, ask and publish, and what it throws has the event tried again later, alone. */
@@ -117,6 +174,46 @@ public final class Warren implements AutoCloseable {
      */
     public boolean cancel(Connection transaction, UUID later) throws SQLException {
         return publisher.cancel(transaction, later);
+    }
+
+    /**
+     * Asks whichever service {@linkplain WarrenBuilder#answers answers} such requests. Nothing is stored and nothing repeated.
+     *
+     * @return fails with a {@link dev.warren.messaging.requests.RequestException} if there is no answer within the deadline
+     */
+    public <Q, A> CompletableFuture<A> ask(Request<Q, A> request, Q question, Duration deadline) {
+        return Objects.requireNonNull(requests, "it is started").ask(request, question, deadline);
+    }
+
+    /**
+     * Blocks until the service's queue is bound and consumed. What others publish before that has happened for the very first time does not reach it.
+     *
+     * @throws IllegalStateException if it takes longer, with the reason
+     */
+    public void awaitBroker(Duration patience) throws InterruptedException {
+        var runtime = messaging.runtime().orElseThrow();
+        long began = System.nanoTime();
+        for (var trouble = runtime.listenerTrouble(); trouble != null; trouble = runtime.listenerTrouble()) {
+            if (System.nanoTime() - began > patience.toNanos()) {
+                throw new IllegalStateException(
+                        "%s does not consume after %s: %s".formatted(service.name, patience, trouble));
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+    }
+
+    /** Which instances of which services are alive, by their heartbeats. */
+    public Registry registry() {
+        return messaging.registry().orElseThrow();
+    }
+
+    /** Ordered events that wait for their turn. */
+    public HeldEvents heldEvents() {
+        return new HeldEvents(
+                service.participant(),
+                surroundings.database(),
+                messaging.runtime().orElseThrow(),
+                surroundings.clock());
     }
 
     /** Events that could not be handled: why, and the way back. */

@@ -1,21 +1,26 @@
 package dev.warren;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Repeats.Repeat;
 import dev.warren.Warren.Handler;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Decider;
+import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Messaging.Surroundings;
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.States;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.events.Message;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.time.DatabaseClock;
+import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -25,32 +30,22 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** How a service publishes and consumes; all but {@link #database} and {@link #broker} may be left as it is. */
 public final class WarrenBuilder {
 
-    private final String name;
-    private final Set<Class<?>> publishes = new LinkedHashSet<>();
-    private final Map<Class<?>, Handler<Object>> handlers = new LinkedHashMap<>();
-    private final List<Repeat> repeats = new ArrayList<>();
+    private final Description service;
     private final Map<String, Object> settings = new HashMap<>();
     private @Nullable DataSource database;
     private @Nullable Transactions transactions;
@@ -58,14 +53,9 @@ public final class WarrenBuilder {
     private List<Address> nodes = List.of();
     private MeterRegistry meters = Metrics.globalRegistry;
     private Duration patience = Duration.ofMinutes(1);
-    private ObjectMapper json = JsonMapper.builder()
-            .findAndAddModules()
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     WarrenBuilder(String name) {
-        this.name = name;
+        service = new Description(name);
         // The tables of the application are its own affair, and nobody else makes its queues.
         settings.put("messaging.migrations.application-scripts", false);
         settings.put("messaging.topology.declare", true);
@@ -114,16 +104,40 @@ public final class WarrenBuilder {
 
     /** The events that this service publishes; their names begin with one noun, which no other service's do. */
     public WarrenBuilder publishes(Class<?>... events) {
-        publishes.addAll(List.of(events));
+        service.published.addAll(List.of(events));
         return this;
     }
 
     /** Handles events of a type, whoever publishes them. */
     @SuppressWarnings("unchecked") // by their class, events find the handler that was given for it
     public <E> WarrenBuilder on(Class<E> event, Handler<? super E> handler) {
-        if (handlers.putIfAbsent(event, (Handler<Object>) handler) != null) {
+        if (service.handlers.putIfAbsent(event, (Handler<Object>) handler) != null) {
             throw new IllegalArgumentException("%s has a handler already".formatted(event.getName()));
         }
+        return consumes(event);
+    }
+
+    /** The events that the {@linkplain #start(Decider, States) decider} of this service gets. */
+    public WarrenBuilder consumes(Class<?>... events) {
+        service.consumed.addAll(List.of(events));
+        return this;
+    }
+
+    /** How events of a type are tried again when their handler fails, if not {@linkplain Retries#USUAL as usual}. */
+    public WarrenBuilder retries(Class<?> event, Retries retries) {
+        service.retries.put(event, retries);
+        return this;
+    }
+
+    /** Answers what others {@linkplain Warren#ask ask}. */
+    public <Q, A> WarrenBuilder answers(Request<Q, A> request, dev.warren.messaging.requests.Handler<Q, A> handler) {
+        service.answers.add(new Answer<>(request, handler));
+        return this;
+    }
+
+    /** At its first start the service handles what the journal holds, a week at most, before it goes on with its queue. */
+    public WarrenBuilder catchesUp() {
+        service.catchesUp = true;
         return this;
     }
 
@@ -138,13 +152,13 @@ public final class WarrenBuilder {
      * @param event as it is published at that time
      */
     public WarrenBuilder repeats(UnaryOperator<Instant> next, Function<Instant, ?> event) {
-        repeats.add(new Repeat(next, event));
+        service.repeats.add(new Repeat(next, event));
         return this;
     }
 
     /** How records become JSON, if not as usual. */
     public WarrenBuilder json(ObjectMapper json) {
-        this.json = json;
+        service.json = json;
         return this;
     }
 
@@ -190,52 +204,48 @@ public final class WarrenBuilder {
      * @throws IllegalStateException if the database cannot be used, with the reason
      */
     public Warren start() throws InterruptedException {
+        service.requireHandlers();
+        var warren = warren();
+        warren.start(warren::serveHandlers, patience);
+        return warren;
+    }
+
+    /** As {@link #start()}, for a service in which a pure decider takes the place of handlers: a saga, with state and deadlines. */
+    public <K extends Comparable<K>, S, I> Saga<I, S> start(Decider<K, S, I, Void> decider, States<K, S, I> states)
+            throws InterruptedException {
+        return saga(messaging -> messaging.serve(participant(), contract(), decider, states));
+    }
+
+    /** The same with calls to the world outside, which are made once their decision is committed. */
+    public <K extends Comparable<K>, S, I, F> Saga<I, S> start(
+            Decider<K, S, I, F> decider, States<K, S, I> states, Effects<I, F> effects) throws InterruptedException {
+        return saga(messaging -> messaging.serve(participant(), contract(), decider, states, effects));
+    }
+
+    private <I, S> Saga<I, S> saga(Function<Messaging, Commands<I, S>> serve) throws InterruptedException {
+        service.requireNoHandlers();
+        var warren = warren();
+        return new Saga<>(warren, warren.start(serve, patience));
+    }
+
+    private Warren warren() {
         DataSource tables = given(database, "database");
-        ConnectionFactory connections = given(broker, "broker");
-        var events = events();
-        var published = names(publishes);
-        var participant = participant();
-        var contract = events.contract(published);
-        var clock = new DatabaseClock(Clock.systemUTC());
         // There may be several services in one process.
         var ownMeters = new CompositeMeterRegistry();
-        ownMeters.config().commonTags("service", name);
+        ownMeters.config().commonTags("service", service.name);
         ownMeters.add(meters);
-        Settings.Source source = (setting, type) -> settings.get(setting);
-        var messaging = new Messaging(
-                source,
+        return new Warren(
+                service,
+                (setting, type) -> settings.get(setting),
                 new Surroundings(
-                        connections,
+                        given(broker, "broker"),
                         nodes,
                         tables,
                         transactions == null ? Transactions.of(tables) : transactions,
-                        List.of(),
+                        List.of(Predecessors.FORGOTTEN),
                         ownMeters,
                         Tracing.none(),
-                        clock));
-        Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var publisher = new Publisher(
-                participant,
-                contract,
-                tables,
-                clock,
-                Settings.read(OutboxConfiguration.class, source).claimAge(),
-                relay);
-        var service = new Handlers(handlers, publisher, relay);
-        messaging.serve(participant, contract, service, service);
-        var repeating = new Repeats(name, repeats, publisher, tables, clock);
-        var warren = new Warren(messaging, publisher, service, repeating);
-        try {
-            messaging.awaitTables(patience);
-            repeating.start();
-            return warren;
-        } catch (InterruptedException | RuntimeException e) {
-            warren.close();
-            throw e;
-        } catch (SQLException e) {
-            warren.close();
-            throw new IllegalStateException("%s cannot start: %s".formatted(name, e.getMessage()), e);
-        }
+                        new DatabaseClock(Clock.systemUTC())));
     }
 
     /**
@@ -243,16 +253,26 @@ public final class WarrenBuilder {
      * com.github.victools:jsonschema-generator} among the dependencies, if only of a test that writes the document down.
      */
     public String asyncApi() {
-        return AsyncApi.of(participant(), events().types(), json).toPrettyString();
+        return AsyncApi.of(participant(), service.events().types(), service.json)
+                .toPrettyString();
     }
 
-    private Events events() {
-        return new Events(
-                json, Stream.concat(publishes.stream(), handlers.keySet().stream()).toList());
+    /**
+     * RabbitMQ's definitions for an administrator to import: exchanges, queues, policies, and a user with the service's name, the least rights and
+     * no password yet.
+     */
+    public String definitions(String vhost) {
+        return Definitions.of(vhost, List.of(participant()), contract().types(), Set.of());
     }
 
-    private Participant participant() {
-        return new Participant(name, noun(names(publishes)), names(handlers.keySet()));
+    /** The service as the broker sees it. */
+    public Participant participant() {
+        return service.participant();
+    }
+
+    /** Its events as the engine reads and writes them. */
+    public Contract<Object> contract() {
+        return service.contract();
     }
 
     private static Type rawOf(Type type) {
@@ -262,22 +282,8 @@ public final class WarrenBuilder {
     private <T> T given(@Nullable T part, String method) {
         if (part == null) {
             throw new IllegalArgumentException(
-                    "%s has no %s: call .%s(…) before .start()".formatted(name, method, method));
+                    "%s has no %s: call .%s(…) before .start()".formatted(service.name, method, method));
         }
         return part;
-    }
-
-    private static Set<String> names(Set<Class<?>> events) {
-        return events.stream().map(Events::nameOf).collect(Collectors.toSet());
-    }
-
-    private String noun(Set<String> published) {
-        var nouns = published.stream().map(Events::nounOf).distinct().sorted().toList();
-        if (nouns.size() > 1) {
-            throw new IllegalArgumentException(
-                    "%s publishes events about %s: one service publishes events about one thing, and is the only one that does"
-                            .formatted(name, String.join(" and ", nouns)));
-        }
-        return nouns.isEmpty() ? name : nouns.getFirst();
     }
 }

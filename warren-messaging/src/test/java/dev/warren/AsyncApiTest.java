@@ -21,11 +21,11 @@ class AsyncApiTest {
             List<Item> items,
             @Nullable String note) {}
 
-    @Event("parcel.sent.v1")
+    @Event(value = "parcel.sent.v1", schema = "https://example.org/parcel.json")
     record ParcelSent(UUID order) {}
 
     @Test
-    void records_tell_who_says_and_hears_what_and_how_it_looks() throws Exception {
+    void records_tell_who_publishes_and_consumes_what_and_how_it_looks() throws Exception {
         JsonNode document = new ObjectMapper()
                 .readTree(Warren.service("shop")
                         .publishes(OrderPlaced.class)
@@ -39,6 +39,9 @@ class AsyncApiTest {
         assertThat(document.at("/channels/parcel.sent.v1/bindings/amqp/exchange/name")
                         .asText())
                 .isEqualTo("parcel.events");
+        assertThat(document.at("/components/messages/parcel.sent.v1/payload/$ref")
+                        .asText())
+                .isEqualTo("https://example.org/parcel.json");
         JsonNode payload = document.at("/components/messages/order.placed.v1/payload");
         assertThat(payload.path("required")).hasSize(4);
         assertThat(payload.at("/properties/order")).hasToString("{\"type\":\"string\",\"format\":\"uuid\"}");

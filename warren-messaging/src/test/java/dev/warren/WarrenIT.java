@@ -10,6 +10,7 @@ import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.ContradictionException;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
@@ -32,8 +33,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** A shop and its dispatch, each with a database of its own, on a broker where nobody has prepared anything. */
 class WarrenIT {
-
-    private static final Filter ALL = new Filter(Optional.empty(), Optional.empty(), Optional.empty());
 
     @Event("order.placed.v1")
     record OrderPlaced(UUID order, String item) {}
@@ -73,6 +72,8 @@ class WarrenIT {
                 .publishes(ParcelSent.class)
                 .on(OrderPlaced.class, (order, transaction) -> pack(order))
                 .start();
+        shop.awaitBroker(Duration.ofMinutes(1));
+        dispatch.awaitBroker(Duration.ofMinutes(1));
     }
 
     private static void inTransaction(Sql.Work<?> work) throws SQLException {
@@ -150,7 +151,7 @@ class WarrenIT {
 
         assertThat(sent().item()).isEqualTo("ink");
         await().until(() -> dispatch.deadLetters().parked() == 2);
-        var letters = dispatch.deadLetters().list(ALL, Optional.empty(), 10);
+        var letters = dispatch.deadLetters().list(Filter.PARKED, Optional.empty(), 10);
         assertThat(letters)
                 .extracting(DeadLetter::reason)
                 .anyMatch(it -> it.contains("parcels_pkey"))
@@ -159,6 +160,11 @@ class WarrenIT {
         try (var connection = parcels.getConnection()) {
             Sql.update(connection, "delete from parcels where item = 'pen'");
         }
+        assertThat(dispatch.deadLetters().forecast(Filter.PARKED))
+                .asString()
+                .startsWith("1 of 2 would be handled; 1 would fail again:")
+                .endsWith("nothing cannot be sent");
+        assertThat(texts(parcels, "select item from parcels")).doesNotContain("pen");
         for (var letter : letters) {
             dispatch.deadLetters().redrive(letter.id(), false, "somebody");
         }
@@ -213,6 +219,10 @@ class WarrenIT {
                 .hasMessageContaining("shop publishes events about order and parcel");
         assertThatThrownBy(() -> service("shop", orders).publishes(String.class).start())
                 .hasMessageContaining("java.lang.String cannot be an event");
+        assertThatThrownBy(() -> service("shop", orders)
+                        .retries(ParcelSent.class, Retries.NONE)
+                        .start())
+                .hasMessageContaining("shop has no handler for [parcel.sent.v1]");
         var nowhere = new PGSimpleDataSource();
         nowhere.setPortNumbers(new int[] {Ports.anyFree()});
         // On a busy machine it may not have tried yet.

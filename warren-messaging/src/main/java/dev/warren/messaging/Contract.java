@@ -2,6 +2,7 @@ package dev.warren.messaging;
 
 import java.net.URI;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param subject the id of the aggregate that the event is about
  * @param correlation the id of the business process that the event belongs to, if any
  * @param privacy whose personal data events hold, and how it ends
+ * @param aliases wire names by the types that other publishers give their CloudEvents; these need neither a UUID nor a sequence
  */
 public record Contract<E>(
         Set<String> types,
@@ -29,10 +31,25 @@ public record Contract<E>(
         BiFunction<String, E, byte[]> write,
         Function<E, UUID> subject,
         Function<E, Optional<UUID>> correlation,
-        Privacy privacy) {
+        Privacy privacy,
+        Map<String, String> aliases) {
 
     public Contract {
         types = Set.copyOf(types);
+        aliases = Map.copyOf(aliases);
+    }
+
+    /** Without aliases. */
+    public Contract(
+            Set<String> types,
+            Function<E, String> type,
+            Function<String, URI> schema,
+            BiFunction<String, byte[], E> read,
+            BiFunction<String, E, byte[]> write,
+            Function<E, UUID> subject,
+            Function<E, Optional<UUID>> correlation,
+            Privacy privacy) {
+        this(types, type, schema, read, write, subject, correlation, privacy, Map.of());
     }
 
     /** Of events that are said in their newest version only and hold no personal data. */
@@ -64,6 +81,7 @@ public record Contract<E>(
                         write,
                         subject,
                         correlation,
-                        privacy);
+                        privacy,
+                        aliases);
     }
 }

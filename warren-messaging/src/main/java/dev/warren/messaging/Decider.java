@@ -43,4 +43,9 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
     default Decision<S, F> recall(@Nullable S state, I input, Instant now) {
         return decide(state, input, now);
     }
+
+    /** How an event that led to this input is tried again when deciding or storing fails. Pure, and must not throw. */
+    default Retries retries(I input) {
+        return Retries.USUAL;
+    }
 }

@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import java.util.EnumSet;
+
 /**
  * Named places at which a test can halt the process as a crash would, by the system property {@code warren.fail-point}: the name
  * of the point, optionally {@code :n} for the n-th time it is reached. Without the property a point does nothing.
@@ -21,7 +23,20 @@ public enum FailPoint {
     /** The call is made (the provider has it in its books, the mail server all of the mail) and not answered. */
     EFFECT_UNANSWERED,
     /** The call is answered (captured, or the mail server's 250), and nobody has recorded it. */
-    AFTER_EFFECT;
+    AFTER_EFFECT,
+    /** An event is in the outbox, in a transaction of the application that is still open. */
+    BEFORE_CALLERS_COMMIT,
+    /** The application has committed it; the relay does not know. */
+    AFTER_CALLERS_COMMIT,
+    /** As {@link #BEFORE_COMMIT}, in a transaction in which a handler has run. */
+    BEFORE_HANDLERS_COMMIT,
+    /** As {@link #AFTER_COMMIT}, in a transaction in which a handler has run. */
+    AFTER_HANDLERS_COMMIT;
+
+    /** Those that a service with a decider comes to. */
+    public static FailPoint[] ofDeciders() {
+        return EnumSet.range(BEFORE_COMMIT, AFTER_EFFECT).toArray(FailPoint[]::new);
+    }
 
     private int left = hits(System.getProperty("warren.fail-point", ""));
 

@@ -193,9 +193,9 @@ public final class Messaging implements AutoCloseable {
         }
         deadLetters = new DeadLetters(
                 service.participant(),
-                links.consuming(),
                 database,
                 started::relay,
+                started::rehearse,
                 new DeadLetters.Settings(
                         retention.inbox(),
                         deadLetterSettings.redriveRate(),
@@ -217,7 +217,9 @@ public final class Messaging implements AutoCloseable {
     /** The tables are there. Nothing is given up, claimed or cleaned before it is known what time it is. */
     private void prepared() throws InterruptedException {
         surroundings.clock().follow(surroundings.database());
-        served(deadLetters).start();
+        served(deadLetters).start(served(links).consuming());
+        // Whoever has waited for the tables may submit a command at once.
+        served(runtime).open();
         tables.countDown();
     }
 

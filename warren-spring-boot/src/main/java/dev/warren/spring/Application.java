@@ -49,6 +49,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                 .forEach(setting -> Binder.get(environment)
                         .bind(setting.name(), Bindable.of(ResolvableType.forType(setting.type())))
                         .ifBound(value -> builder.set(setting.name(), value)));
+        beans.getBeanProvider(WarrenCustomizer.class).orderedStream().forEach(it -> it.customize(builder));
         return builder;
     }
 

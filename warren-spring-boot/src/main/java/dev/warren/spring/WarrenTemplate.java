@@ -71,7 +71,8 @@ public final class WarrenTemplate implements SmartLifecycle {
         return warren().deadLetters();
     }
 
-    Warren warren() {
+    /** The engine itself, for requests, the registry and held events. */
+    public Warren warren() {
         Warren warren = started.getNow(null);
         if (warren == null) {
             throw new IllegalStateException(

@@ -3,5 +3,5 @@ package com.example.shop;
 import dev.warren.Event;
 import java.util.UUID;
 
-@Event("order.placed.v1")
+@Event("shop.order-placed.v1")
 public record OrderPlaced(UUID order, String item) {}

@@ -1,8 +1,14 @@
 package com.example.shop;
 
 import dev.warren.Warren;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.Rung;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Filter;
+import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Value;
 import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
@@ -13,51 +19,57 @@ import io.micronaut.transaction.annotation.Transactional;
 import jakarta.annotation.PreDestroy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** Takes orders, and packs them when it consumes them. */
-@Controller("/orders")
+/** Takes orders, and packs each once. */
+@Context
+@Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 public class Orders {
 
     private final Connection transaction;
-    private final Warren warren;
+    private final DataSource pool;
+    final Warren warren;
 
     /** @param transaction whichever belongs to the caller of a method below */
     public Orders(Connection transaction, DataSource database, @Value("${broker.uri}") String broker)
             throws InterruptedException {
         this.transaction = transaction;
+        pool = DelegatingDataSource.unwrapDataSource(database);
         warren = Warren.service("shop")
-                .database(DelegatingDataSource.unwrapDataSource(database))
+                .database(pool)
                 .broker(broker)
                 .publishes(OrderPlaced.class)
-                .on(OrderPlaced.class, (placed, handling) -> pack(handling.connection(), placed))
+                .on(OrderPlaced.class, Orders::pack)
+                .retries(OrderPlaced.class, Retries.times(2, Rung.SECOND))
                 .start();
     }
 
-    /** The order and the news of it are committed together, or neither is. */
-    @Post
+    /** The order and its event are committed together, or neither is. */
+    @Post("/orders")
     @Transactional
     public UUID place(@QueryValue String item) throws SQLException {
         var order = UUID.randomUUID();
-        try (var insert = transaction.prepareStatement("insert into orders (id, item) values (?, ?)")) {
-            insert.setObject(1, order);
-            insert.setString(2, item);
-            insert.executeUpdate();
-        }
+        Sql.update(transaction, "insert into orders values (?, ?)", order, item);
         warren.publish(transaction, new OrderPlaced(order, item));
         return order;
     }
 
     /** Once for each order, in one transaction with what it stores. */
-    private static void pack(Connection transaction, OrderPlaced placed) throws SQLException {
-        try (var update = transaction.prepareStatement("update orders set packed = true where id = ?")) {
-            update.setObject(1, placed.order());
-            update.executeUpdate();
+    private static void pack(OrderPlaced placed, Warren.Transaction handling) throws SQLException {
+        String sql = "insert into parcels select ? from shelf where item = ?";
+        if (Sql.update(handling.connection(), sql, placed.order(), placed.item()) == 0) {
+            throw new IllegalStateException("no " + placed.item() + " on the shelf");
         }
+    }
+
+    /** Returns how many dead letters get another chance. */
+    @Post("/shelf")
+    public long restock(@QueryValue String item) throws SQLException {
+        Sql.transact(pool, it -> Sql.update(it, "insert into shelf values (?) on conflict do nothing", item));
+        return warren.deadLetters().redrive(Filter.parkedFor("no " + item + " on"), false, "restock").matching();
     }
 
     @PreDestroy
@@ -65,16 +77,13 @@ public class Orders {
         warren.close();
     }
 
-    @Get("/packed")
-    @Transactional
-    public List<UUID> packed() throws SQLException {
-        var packed = new ArrayList<UUID>();
-        try (var select = transaction.prepareStatement("select id from orders where packed");
-                var rows = select.executeQuery()) {
-            while (rows.next()) {
-                packed.add(rows.getObject(1, UUID.class));
-            }
-        }
-        return packed;
+    @Get("/parcels")
+    public List<UUID> parcels() throws SQLException {
+        return Sql.select(pool, "select order_id from parcels", row -> row.id("order_id"));
+    }
+
+    @Get("/health/readiness")
+    HttpStatus readiness() {
+        return warren.isReady() ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
     }
 }

@@ -1,22 +1,27 @@
 package com.example.shop;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.messaging.deadletters.Filter;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** On a real broker and a real database, which the test kit finds or starts. */
 class OrdersTest {
 
     @Test
-    void an_order_is_packed_by_who_hears_of_it() throws Exception {
+    void an_order_that_cannot_be_packed_is_retried_parked_and_redriven() throws Exception {
         var database = TestDatabase.fresh();
         try (var vhost = TestBroker.freshVhost();
-                var shop = ApplicationContext.run(
+                var application = ApplicationContext.run(
                         EmbeddedServer.class,
                         Map.of(
                                 "micronaut.server.port", "-1",
@@ -24,10 +29,18 @@ class OrdersTest {
                                 "datasources.default.username", database.owner(),
                                 "datasources.default.password", database.password(),
                                 "broker.uri", vhost.amqpUri().toString()))) {
-            var orders = shop.getApplicationContext().getBean(Orders.class);
-            var order = orders.place("book");
+            var orders = application.getApplicationContext().getBean(Orders.class);
+            var pen = orders.place("pen");
+            var book = orders.place("book");
 
-            await().until(() -> orders.packed().contains(order));
+            var letters = orders.warren.deadLetters();
+            await().atMost(1, MINUTES).until(() -> letters.parked() == 1);
+            assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
+            assertEquals(List.of(book), orders.parcels());
+
+            orders.restock("pen");
+
+            await().atMost(1, MINUTES).until(orders::parcels, List.of(book, pen)::equals);
         }
     }
 }

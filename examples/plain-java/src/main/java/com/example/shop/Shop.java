@@ -1,17 +1,21 @@
 package com.example.shop;
 
 import dev.warren.Warren;
-import java.sql.Connection;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.Rung;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Filter;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 
 // manual:begin
-/** Takes orders, and learns from somebody else when they are sent. */
-public final class Shop implements AutoCloseable {
+/** Takes orders, and packs each once. */
+public final class Shop {
 
     private final DataSource database;
-    private final Warren warren;
+    final Warren warren;
 
     public Shop(DataSource database, String broker) throws InterruptedException {
         this.database = database;
@@ -19,37 +23,36 @@ public final class Shop implements AutoCloseable {
                 .database(database)
                 .broker(broker)
                 .publishes(OrderPlaced.class)
-                .on(ParcelSent.class, (sent, transaction) -> markAsSent(transaction.connection(), sent))
+                .on(OrderPlaced.class, Shop::pack)
+                .retries(OrderPlaced.class, Retries.times(2, Rung.SECOND))
                 .start();
     }
 
-    /** The order and the news of it are committed together, or neither is. */
+    /** The order and its event are committed together, or neither is. */
     public UUID place(String item) throws SQLException {
         var order = UUID.randomUUID();
-        try (var transaction = database.getConnection()) {
-            transaction.setAutoCommit(false);
-            try (var insert = transaction.prepareStatement("insert into orders (id, item) values (?, ?)")) {
-                insert.setObject(1, order);
-                insert.setString(2, item);
-                insert.executeUpdate();
-            }
+        return Sql.transact(database, transaction -> {
+            Sql.update(transaction, "insert into orders values (?, ?)", order, item);
             warren.publish(transaction, new OrderPlaced(order, item));
-            transaction.commit();
-        }
-        return order;
+            return order;
+        });
     }
 
-    private static void markAsSent(Connection transaction, ParcelSent sent) throws SQLException {
-        try (var update = transaction.prepareStatement("update orders set parcel = ? where id = ?")) {
-            update.setString(1, sent.parcel());
-            update.setObject(2, sent.order());
-            update.executeUpdate();
+    private static void pack(OrderPlaced placed, Warren.Transaction handling) throws SQLException {
+        String sql = "insert into parcels select ? from shelf where item = ?";
+        if (Sql.update(handling.connection(), sql, placed.order(), placed.item()) == 0) {
+            throw new IllegalStateException("no " + placed.item() + " on the shelf");
         }
     }
 
-    @Override
-    public void close() throws InterruptedException {
-        warren.close();
+    /** Returns how many dead letters get another chance. */
+    public long restock(String item) throws SQLException {
+        Sql.transact(database, it -> Sql.update(it, "insert into shelf values (?) on conflict do nothing", item));
+        return warren.deadLetters().redrive(Filter.parkedFor("no " + item + " on"), false, "restock").matching();
+    }
+
+    public List<UUID> parcels() throws SQLException {
+        return Sql.select(database, "select order_id from parcels", row -> row.id("order_id"));
     }
 }
 // manual:end

@@ -1,58 +1,64 @@
 package com.example.shop;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.warren.Warren;
+import dev.warren.local.Crashes;
+import dev.warren.local.ExactlyOnce;
 import dev.warren.local.OnRealParts;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import java.sql.SQLException;
-import java.util.ArrayList;
+import dev.warren.messaging.deadletters.Filter;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @OnRealParts
 class ShopTest {
 
     @Test
-    void an_order_is_sent_by_whoever_consumes_it(DataSource orders, DataSource parcels, TestVhost vhost) throws Exception {
-        execute(orders, "create table orders (id uuid primary key, item text not null, parcel text)");
-        var sent = new LinkedBlockingQueue<String>();
-        try (var shop = new Shop(orders, vhost.amqpUri().toString());
-                var dispatch = Warren.service("dispatch")
-                        .database(parcels)
-                        .broker(vhost.amqpUri().toString())
-                        .publishes(ParcelSent.class)
-                        .on(OrderPlaced.class, (order, transaction) -> {
-                            transaction.publish(new ParcelSent(order.order(), "parcel of a " + order.item()));
-                            sent.add(order.item());
-                        })
-                        .start()) {
-            shop.place("book");
+    void an_order_that_cannot_be_packed_is_retried_parked_and_redriven(TestDatabase tables, TestVhost vhost) throws Exception {
+        var database = Main.database(tables.jdbcUrl(), tables.owner(), tables.password());
+        var orders = new Shop(database, vhost.amqpUri().toString());
+        try (var warren = orders.warren) {
+            var pen = orders.place("pen");
+            var book = orders.place("book");
 
-            assertEquals("book", sent.poll(30, TimeUnit.SECONDS));
-            await().until(() -> parcels(orders).equals(List.of("parcel of a book")));
+            var letters = warren.deadLetters();
+            await().atMost(1, MINUTES).until(() -> letters.parked() == 1);
+            assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
+            assertEquals(List.of(book), orders.parcels());
+
+            orders.restock("pen");
+
+            await().atMost(1, MINUTES).until(orders::parcels, List.of(book, pen)::equals);
         }
     }
 
-    private static void execute(DataSource database, String sql) throws SQLException {
-        try (var connection = database.getConnection();
-                var statement = connection.createStatement()) {
-            statement.execute(sql);
+    @Test
+    void wherever_it_dies_each_order_gets_one_parcel(TestDatabase tables, TestVhost vhost) throws Exception {
+        String broker = vhost.amqpUri().toString();
+
+        Crashes.atEveryBoundary(Busy.class, tables.jdbcUrl(), tables.owner(), tables.password(), broker);
+
+        var database = Main.database(tables.jdbcUrl(), tables.owner(), tables.password());
+        try (var next = new Shop(database, broker).warren) {
+            ExactlyOnce.each(database, "select id from orders")
+                    .hasLedTo(database, "select order_id from parcels", Duration.ofMinutes(2));
         }
     }
 
-    private static List<String> parcels(DataSource orders) throws SQLException {
-        var parcels = new ArrayList<String>();
-        try (var connection = orders.getConnection();
-                var rows = connection.createStatement().executeQuery("select parcel from orders")) {
-            while (rows.next()) {
-                parcels.add(rows.getString(1));
+    /** Places orders until it dies. */
+    static final class Busy {
+
+        public static void main(String[] arguments) throws Exception {
+            var orders = new Shop(Main.database(arguments[0], arguments[1], arguments[2]), arguments[3]);
+            orders.warren.awaitBroker(Duration.ofMinutes(1));
+            while (true) {
+                orders.place("book");
             }
         }
-        return parcels;
     }
 }

@@ -1,9 +1,14 @@
 package com.example.shop;
 
+import dev.warren.WarrenBuilder;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.Rung;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenListener;
 import dev.warren.spring.WarrenTemplate;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
@@ -13,9 +18,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 // manual:begin
-/** Takes orders, and packs them when it consumes them. */
+/** Takes orders, and packs each once. */
 @RestController
-public class Orders {
+public class Orders implements WarrenCustomizer {
 
     private final JdbcTemplate database;
     private final WarrenTemplate warren;
@@ -25,7 +30,7 @@ public class Orders {
         this.warren = warren;
     }
 
-    /** The order and the news of it are committed together, or neither is. */
+    /** The order and its event are committed together, or neither is. */
     @Transactional
     @PostMapping("/orders")
     public UUID place(@RequestParam String item) {
@@ -38,12 +43,27 @@ public class Orders {
     /** Once for each order, in one transaction with what it stores. */
     @WarrenListener
     public void pack(OrderPlaced placed) {
-        database.update("update orders set packed = true where id = ?", placed.order());
+        String sql = "insert into parcels select ? from shelf where item = ?";
+        if (database.update(sql, placed.order(), placed.item()) == 0) {
+            throw new IllegalStateException("no " + placed.item() + " on the shelf");
+        }
     }
 
-    @GetMapping("/orders")
-    public List<Map<String, Object>> all() {
-        return database.queryForList("select * from orders");
+    @Override
+    public void customize(WarrenBuilder service) {
+        service.retries(OrderPlaced.class, Retries.times(2, Rung.SECOND));
+    }
+
+    /** Returns how many dead letters get another chance. */
+    @PostMapping("/shelf")
+    public long restock(@RequestParam String item) throws SQLException {
+        database.update("insert into shelf values (?) on conflict do nothing", item);
+        return warren.deadLetters().redrive(Filter.parkedFor("no " + item + " on"), false, "restock").matching();
+    }
+
+    @GetMapping("/parcels")
+    public List<UUID> parcels() {
+        return database.queryForList("select order_id from parcels", UUID.class);
     }
 }
 // manual:end

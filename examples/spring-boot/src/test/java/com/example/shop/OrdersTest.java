@@ -1,9 +1,15 @@
 package com.example.shop;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.spring.WarrenTemplate;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
@@ -11,24 +17,28 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 class OrdersTest {
 
     @Test
-    void an_order_is_packed_by_who_hears_of_it() {
+    void an_order_that_cannot_be_packed_is_retried_parked_and_redriven() throws Exception {
         var database = TestDatabase.fresh();
         try (var vhost = TestBroker.freshVhost();
-                var shop = new SpringApplicationBuilder(Shop.class)
+                var application = new SpringApplicationBuilder(Shop.class)
                         .run(
                                 "--server.port=0",
                                 "--spring.datasource.url=" + database.jdbcUrl(),
                                 "--spring.datasource.username=" + database.owner(),
                                 "--spring.datasource.password=" + database.password(),
-                                "--spring.rabbitmq.host=" + vhost.host(),
-                                "--spring.rabbitmq.port=" + vhost.port(),
-                                "--spring.rabbitmq.virtual-host=" + vhost.name(),
-                                "--spring.rabbitmq.username=" + vhost.user(),
-                                "--spring.rabbitmq.password=" + vhost.password())) {
-            var orders = shop.getBean(Orders.class);
-            orders.place("book");
+                                "--spring.rabbitmq.addresses=" + vhost.amqpUri())) {
+            var orders = application.getBean(Orders.class);
+            var pen = orders.place("pen");
+            var book = orders.place("book");
 
-            await().until(() -> (boolean) orders.all().getFirst().get("packed"));
+            var letters = application.getBean(WarrenTemplate.class).deadLetters();
+            await().atMost(1, MINUTES).until(() -> letters.parked() == 1);
+            assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
+            assertEquals(List.of(book), orders.parcels());
+
+            orders.restock("pen");
+
+            await().atMost(1, MINUTES).until(orders::parcels, List.of(book, pen)::equals);
         }
     }
 }

@@ -54,7 +54,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_runtime_knows_no_framework = noClasses()
             .that()
-            .resideInAPackage("dev.warren.messaging..")
+            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.simulation..")
             .and()
             .resideOutsideOfPackages("dev.warren.messaging.beans..", "dev.warren.messaging.settings..")
             .should()

@@ -18,6 +18,7 @@ class ReadmeTest {
     @CsvSource({
         "README.md, tools/proof/src/test/java/dev/warren/examples/points/PointsService.java",
         "docs/library.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
+        "docs/sagas.md, warren-simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })
     void a_service_in_the_manual_is_one_that_is_compiled(String page, String source) throws IOException {
@@ -34,6 +35,8 @@ class ReadmeTest {
 
     private static String region(String source) {
         return source.substring(
-                source.indexOf("// manual:begin\n") + "// manual:begin\n".length(), source.indexOf("// manual:end"));
+                        source.indexOf("// manual:begin\n") + "// manual:begin\n".length(),
+                        source.indexOf("// manual:end"))
+                .stripIndent();
     }
 }

@@ -7,6 +7,7 @@ import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
@@ -21,7 +22,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +73,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private final BatchTransaction<K, S, I, F> transaction;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
     private final CountDownLatch stopping = new CountDownLatch(1);
+    private final Queue<Runnable> errands = new ConcurrentLinkedQueue<>();
     private volatile Instant emptyUntil = Instant.MAX;
 
     final Intake<I, S> intake;
@@ -112,7 +118,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             skip(delivery, () -> {});
         } else {
             var span = machine.tracing().processing(service.participant().queue(), delivery);
-            intake.add(Arrival.of(delivery, messages, service.decider(), span));
+            intake.add(Arrival.of(messages.identified(delivery), messages, service.decider(), span));
         }
     }
 
@@ -120,6 +126,13 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     @Override
     public void skip(Delivery delivery, Runnable acknowledged) {
         intake.add(new Arrival.Skipped<>(delivery, acknowledged));
+    }
+
+    /** Handles dead letters between two batches, and rolls it back; see {@link Forecast.Trial}. */
+    Future<List<String>> rehearse(List<DeadLetter> letters) {
+        var rehearsal = new FutureTask<>(() -> new Rehearsal<>(transaction).failures(letters));
+        errands.add(rehearsal);
+        return rehearsal;
     }
 
     /** Takes commands from now on; the database must be prepared. */
@@ -133,6 +146,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         try {
             while (!isFinished()) {
                 round(outgoing.isIdle() ? IDLE_TICK : TICK);
+                Optional.ofNullable(errands.poll()).ifPresent(Runnable::run);
             }
         } finally {
             intake.close("the service is stopping", null);
@@ -310,11 +324,13 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
 
     /** What to try instead of an arrival that fails even alone, or null if there is nothing more to be done about it. */
     private @Nullable Arrival<I, S> giveUp(Arrival<I, S> arrival, Throwable cause) {
-        String reason =
-                (cause instanceof SQLException ? "cannot be stored: " : "cannot be handled: ") + Failures.reason(cause);
+        String reason = BatchTransaction.reason(cause);
         return switch (arrival) {
             case Arrival.Event<I, S> event ->
-                new Arrival.Unhandled<>(event.delivery(), failure(cause, reason), event.span());
+                new Arrival.Unhandled<>(
+                        event.delivery(),
+                        failure(cause, reason).retried(service.decider().retries(event.input())),
+                        event.span());
             // Its copy is the last resort: there is nothing to do but to try on.
             case Arrival.Unhandled<I, S> unhandled -> {
                 log.error("a message that failed {}; trying on", reason);

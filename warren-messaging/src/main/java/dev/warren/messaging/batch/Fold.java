@@ -186,8 +186,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     }
 
     private void failed(Arrival<I, S> arrival, RuntimeException failure, Failure why) {
+        var retries = arrival.about().map(decider::retries).orElse(why.retries());
         var copy = arrival.delivered()
-                .map(delivery -> FailedMessages.copy(participant, delivery, why, now))
+                .map(delivery -> FailedMessages.copy(participant, delivery, why.retried(retries), now))
                 .orElse(null);
         if (copy != null) {
             out.add(copy.message());

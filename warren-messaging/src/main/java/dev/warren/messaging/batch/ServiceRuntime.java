@@ -14,6 +14,7 @@ import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.QueueDepths;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.effects.Dependency;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.Message;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +125,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         return loop.commands();
     }
 
+    /** Takes commands from now on; the tables must be there. */
+    public void open() {
+        loop.open();
+    }
+
     /** Why the service cannot commit, or null if it can. */
     public @Nullable String databaseTrouble() {
         String preparing = preparation.trouble();
@@ -155,6 +162,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     /** Takes over messages that somebody else has committed to the outbox; never blocks. */
     public void relay(List<Message> messages) {
         relay.offer(messages);
+    }
+
+    /** Handles dead letters and rolls it back; the reason of each that fails. */
+    public Future<List<String>> rehearse(List<DeadLetter> letters) {
+        return loop.rehearse(letters);
     }
 
     public Optional<Dependency> dependency() {

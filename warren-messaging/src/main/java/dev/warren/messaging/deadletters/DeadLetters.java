@@ -13,6 +13,7 @@ import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.messaging.retry.FailedMessages;
@@ -53,35 +54,40 @@ public final class DeadLetters implements AutoCloseable {
     private final Participant participant;
     private final DataSource database;
     private final Consumer<List<Message>> relay;
+    private final Forecast.Trial trial;
     private final Settings settings;
     private final Clock clock;
     private final DeadLetterRows rows = new DeadLetterRows();
     private final Outbox outbox = new Outbox();
     private final Erasures erasures;
-    private final Drain drain;
+    private volatile @Nullable Drain drain;
     private final Redrives redrives;
     private volatile long parked;
 
     /** @param relay takes over messages once they are committed to the outbox; must not block */
     public DeadLetters(
             Participant participant,
-            Link consuming,
             DataSource database,
             Consumer<List<Message>> relay,
+            Forecast.Trial trial,
             Settings settings,
             Clock clock) {
+        this.trial = trial;
         this.participant = participant;
         this.database = database;
         this.relay = relay;
         this.settings = settings;
         this.erasures = new Erasures(settings.privacy());
         this.clock = clock;
-        this.drain = new Drain(consuming, participant.deadQueue(), this);
+
         this.redrives = new Redrives(this, database, settings.redriveRate(), clock);
     }
 
-    public void start() {
-        drain.start();
+    /** Begins to drain the dead queue; everything else needs the database alone. */
+    public void start(Link consuming) {
+        var started = new Drain(consuming, participant.deadQueue(), this);
+        drain = started;
+        started.start();
     }
 
     /** How many wait for somebody to decide, as of about a second ago. */
@@ -185,9 +191,14 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Marks a parked message as one that need not be handled. Its row stays until it is cleaned with the closed ones. */
     public DeadLetter discard(UUID id, String reason, String byWhom) throws SQLException {
-        return act(id, Action.DISCARDED, byWhom, reason, (letter, transaction) -> {
+        var successors = new ArrayList<Message>();
+        DeadLetter discarded = act(id, Action.DISCARDED, byWhom, reason, (letter, transaction) -> {
             rows.set(transaction, id, Status.DISCARDED);
+            successors.addAll(new Turns(participant).release(transaction, List.of(letter.messageId())));
+            outbox.insert(transaction, successors, now());
         });
+        relay.accept(successors);
+        return discarded;
     }
 
     private DeadLetter act(UUID id, Action action, String byWhom, @Nullable String note, Deed deed)
@@ -214,6 +225,14 @@ public final class DeadLetters implements AutoCloseable {
     public Redrive redrive(Filter filter, boolean force, String byWhom) throws SQLException {
         List<UUID> ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
         return redrives.start(ids, force, byWhom);
+    }
+
+    /**
+     * What a redrive of all that match would lead to: the service's own code handles them, oldest first, in transactions that are rolled back.
+     * Nothing is published and no effect is performed; what a handler does outside of its transaction does happen. Not to be called by a handler.
+     */
+    public Forecast forecast(Filter filter) throws SQLException, InterruptedException {
+        return Forecast.of(filter, database, trial);
     }
 
     /** @throws RefusedException if there is none */
@@ -266,6 +285,9 @@ public final class DeadLetters implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         redrives.close();
-        drain.close();
+        Drain started = drain;
+        if (started != null) {
+            started.close();
+        }
     }
 }

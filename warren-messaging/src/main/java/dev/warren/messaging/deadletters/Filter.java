@@ -9,6 +9,15 @@ import java.util.Optional;
  */
 public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, Optional<String> reason) {
 
+    /** All that wait for somebody to decide. */
+    public static final Filter PARKED =
+            new Filter(Optional.of(DeadLetter.Status.PARKED), Optional.empty(), Optional.empty());
+
+    /** Those of them with these words in their reason. */
+    public static Filter parkedFor(String reason) {
+        return new Filter(PARKED.status, Optional.empty(), Optional.of(reason));
+    }
+
     Filter parked() {
         return new Filter(Optional.of(DeadLetter.Status.PARKED), type, reason);
     }

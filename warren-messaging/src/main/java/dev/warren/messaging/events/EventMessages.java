@@ -4,11 +4,13 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Said;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
 import io.opentelemetry.api.trace.SpanContext;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.HashMap;
@@ -99,12 +101,52 @@ public final class EventMessages<E> {
     }
 
     /**
+     * The delivery with the id and the type of its event as its own, where another SDK has left them out or the type is an alias: retries and dead
+     * letters go by those. What is no event stays as it is, for {@link #read} to say why.
+     */
+    public Delivery identified(Delivery delivery) {
+        var properties = delivery.properties();
+        if (properties.getMessageId() != null && contract.aliases().isEmpty()) {
+            return delivery;
+        }
+        try {
+            CloudEvent sent = ReceivedEvents.read(properties, delivery.body());
+            CloudEvent event = unaliased(sent);
+            if (event == sent && properties.getMessageId() != null) {
+                return delivery;
+            }
+            var named = properties
+                    .builder()
+                    .messageId(messageId(event.getId()).toString())
+                    .type(event == sent ? properties.getType() : event.getType());
+            return new Delivery(delivery.channel(), delivery.envelope(), named.build(), delivery.body());
+        } catch (RuntimeException noEvent) {
+            return delivery;
+        }
+    }
+
+    /** Source and id together identify a CloudEvent; a source holds no space. */
+    private CloudEvent unaliased(CloudEvent event) {
+        String type = contract.aliases().get(event.getType());
+        if (type == null) {
+            return event;
+        }
+        var id = UUID.nameUUIDFromBytes((event.getSource() + " " + event.getId()).getBytes(StandardCharsets.UTF_8));
+        String sequence = String.valueOf(event.getExtension("sequence"));
+        return CloudEventBuilder.v1(event)
+                .withType(type)
+                .withId(id.toString())
+                .withExtension("sequence", SEQUENCE.matcher(sequence).matches() ? sequence : "1")
+                .build();
+    }
+
+    /**
      * Reads a delivery.
      *
      * @throws UnreadableMessageException if it is no event, of a type that is not heard here, or violates its record
      */
     public Heard read(BasicProperties properties, byte[] body) {
-        CloudEvent event = ReceivedEvents.read(properties, body);
+        CloudEvent event = unaliased(ReceivedEvents.read(properties, body));
         UUID id = messageId(event.getId());
         // CloudEvents themselves know neither property: other SDKs leave them out.
         if (isAnother(event.getId(), properties.getMessageId()) || isAnother(event.getType(), properties.getType())) {

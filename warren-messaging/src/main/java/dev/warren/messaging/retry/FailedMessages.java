@@ -4,7 +4,7 @@ import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.Rung;
+import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
@@ -59,16 +59,25 @@ public final class FailedMessages {
     /**
      * Why a message could not be handled, and whether trying again may help.
      *
-     * @param permanent true for what no later attempt can change: the message goes to the dead letters at once
+     * @param retries none for what no later attempt can change
      */
-    public record Failure(@Nullable String reason, boolean permanent) {
+    public record Failure(@Nullable String reason, Retries retries) {
+
+        public boolean permanent() {
+            return retries == Retries.NONE;
+        }
+
+        /** The same with other retries, if any can help. */
+        public Failure retried(Retries instead) {
+            return permanent() ? this : new Failure(reason, instead);
+        }
 
         public static Failure permanent(@Nullable String reason) {
-            return new Failure(reason, true);
+            return new Failure(reason, Retries.NONE);
         }
 
         public static Failure passing(String reason) {
-            return new Failure(reason, false);
+            return new Failure(reason, Retries.USUAL);
         }
 
         /** By type: what cannot be read and what contradicts stays so; anything else may pass, if only with the next deployment. */
@@ -93,9 +102,9 @@ public final class FailedMessages {
         BasicProperties properties = delivery.properties();
         var headers = new HashMap<>(Headers.of(properties));
         long attempt = attempts(headers) + 1;
-        boolean parked = failure.permanent() || headers.containsKey(REDRIVEN);
-        String address = Rung.after(attempt)
-                .filter(rung -> !parked)
+        String address = failure.retries()
+                .after(attempt)
+                .filter(rung -> !headers.containsKey(REDRIVEN))
                 .map(participant::retryQueue)
                 .orElseGet(participant::deadQueue);
         headers.keySet().removeIf(NOT_COPIED.asMatchPredicate());

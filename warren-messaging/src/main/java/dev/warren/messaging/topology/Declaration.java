@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.messaging.Contract;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes over AMQP what {@link Definitions} would have an administrator import, for a service that has a broker to itself or the right to. What is
@@ -26,6 +29,7 @@ import java.util.stream.Collectors;
  */
 public final class Declaration {
 
+    private static final Logger log = LoggerFactory.getLogger(Declaration.class);
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
     private final JsonNode definitions;
@@ -45,16 +49,19 @@ public final class Declaration {
     /** @throws IOException naming what cannot be made, and why */
     public void on(Connection connection) throws IOException {
         Channel channel = Link.channel(connection);
+        boolean allThere = true;
         try {
             for (JsonNode exchange : definitions.path("exchanges")) {
                 String name = exchange.path("name").asText();
                 if (Sight.ofExchange(connection, name).outcome() == Outcome.MISSING) {
+                    allThere = false;
                     channel.exchangeDeclare(name, exchange.path("type").asText(), true);
                 }
             }
             for (JsonNode queue : definitions.path("queues")) {
                 String name = queue.path("name").asText();
                 if (Sight.ofQueue(connection, name).outcome() == Outcome.MISSING) {
+                    allThere = false;
                     channel.queueDeclare(name, true, false, false, arguments(name, queue));
                 }
             }
@@ -65,6 +72,10 @@ public final class Declaration {
                         binding.path("routing_key").asText());
             }
         } catch (IOException e) {
+            if (allThere && BrokerTrouble.refusal(channel.getCloseReason()) == AMQP.ACCESS_REFUSED) {
+                log.info("bindings are left to the broker's administrator: {}", BrokerTrouble.inWords(e));
+                return;
+            }
             throw new IOException(
                     "what the service needs on the broker cannot be made: " + BrokerTrouble.inWords(e), e);
         } finally {

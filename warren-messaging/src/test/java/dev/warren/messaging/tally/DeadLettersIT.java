@@ -57,12 +57,12 @@ class DeadLettersIT {
     private DeadLetters drain() {
         var drain = new DeadLetters(
                 TallyService.TALLY,
-                link,
                 service.database,
                 service.runtime::relay,
+                service.runtime::rehearse,
                 new DeadLetters.Settings(Duration.ofDays(30), 20, Privacy.NONE),
                 clock);
-        drain.start();
+        drain.start(link);
         return drain;
     }
 

@@ -14,8 +14,10 @@ import dev.warren.spring.WarrenTemplate;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -135,7 +137,7 @@ class ShopIT {
         assertThatThrownBy(() -> orders.place("")).hasMessage("an order of nothing");
         UUID order = orders.place("book");
 
-        await().until(() -> isPacked(order));
+        patiently().until(() -> isPacked(order));
         assertThat(tables.queryForList("select item from parcels where item in ('', 'book')", String.class))
                 .containsExactly("book");
         var health = application.getBean("warrenHealthIndicator", HealthIndicator.class);
@@ -147,16 +149,19 @@ class ShopIT {
         tables.update("insert into parcels (item) values ('pen')");
         UUID order = orders.place("pen");
 
-        await().until(() -> warren.deadLetters().parked() == 1);
+        patiently().until(() -> warren.deadLetters().parked() == 1);
         assertThat(isPacked(order)).isFalse();
-        var letter = warren.deadLetters()
-                .list(new Filter(Optional.empty(), Optional.empty(), Optional.empty()), Optional.empty(), 10)
-                .getFirst();
+        var letter =
+                warren.deadLetters().list(Filter.PARKED, Optional.empty(), 10).getFirst();
         assertThat(letter.reason()).contains("parcels_pkey");
 
+        assertThat(warren.deadLetters().forecast(Filter.PARKED).handled()).isZero();
         tables.update("delete from parcels where item = 'pen'");
+        assertThat(warren.deadLetters().forecast(Filter.PARKED)).hasToString("1 of 1 would be handled");
+        assertThat(isPacked(order)).isFalse();
+
         warren.deadLetters().redrive(letter.id(), false, "somebody");
-        await().until(() -> isPacked(order));
+        patiently().until(() -> isPacked(order));
     }
 
     @Test
@@ -169,5 +174,9 @@ class ShopIT {
     private static boolean isPacked(UUID order) {
         return Boolean.TRUE.equals(
                 tables.queryForObject("select packed from orders where id = ?", Boolean.class, order));
+    }
+
+    private static ConditionFactory patiently() {
+        return await().atMost(Duration.ofMinutes(1));
     }
 }

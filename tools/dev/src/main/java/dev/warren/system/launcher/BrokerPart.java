@@ -43,11 +43,23 @@ public final class BrokerPart {
     public static Map<String, String> environment(
             String addresses, String managementUris, String vhost, String user, String password) {
         return Map.of(
-                "RABBITMQ_ADDRESSES", addresses,
-                "MESSAGING_MANAGEMENT_URI", managementUris,
-                "RABBITMQ_VIRTUAL_HOST", vhost,
-                "RABBITMQ_USERNAME", user,
-                "RABBITMQ_PASSWORD", password);
+                "RABBITMQ_ADDRESSES",
+                addresses,
+                "BROKER_URI",
+                "amqp://%s:%s@%s/%s"
+                        .formatted(
+                                user,
+                                RabbitAdmin.encoded(password),
+                                addresses.replaceFirst(",.*", ""),
+                                RabbitAdmin.encoded(vhost)),
+                "MESSAGING_MANAGEMENT_URI",
+                managementUris,
+                "RABBITMQ_VIRTUAL_HOST",
+                vhost,
+                "RABBITMQ_USERNAME",
+                user,
+                "RABBITMQ_PASSWORD",
+                password);
     }
 
     boolean isRunning(Broker broker) {

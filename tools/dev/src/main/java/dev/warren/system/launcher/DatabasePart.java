@@ -6,16 +6,15 @@ import dev.warren.local.Ports;
 import dev.warren.system.launcher.State.Database;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** One database for each service: named by WARREN_JDBC_URL_…, otherwise in a PostgreSQL of our own. */
 public final class DatabasePart {
@@ -79,13 +78,14 @@ public final class DatabasePart {
         return known;
     }
 
-    /** A new connection to the database of a service, as that service, for the caller to close. */
-    Connection connect(Service service) throws SQLException {
+    /** The database of a service, as that service; each connection is a new one. */
+    DataSource of(Service service) {
         var settings = environmentOf(service);
-        return DriverManager.getConnection(
-                settings.get("DATASOURCES_DEFAULT_URL"),
-                settings.get("DATASOURCES_DEFAULT_USERNAME"),
-                settings.get("DATASOURCES_DEFAULT_PASSWORD"));
+        var database = new PGSimpleDataSource();
+        database.setURL(settings.get("DATASOURCES_DEFAULT_URL"));
+        database.setUser(settings.get("DATASOURCES_DEFAULT_USERNAME"));
+        database.setPassword(settings.get("DATASOURCES_DEFAULT_PASSWORD"));
+        return database;
     }
 
     /** Stops our own server if it runs; whether it ended by itself. */

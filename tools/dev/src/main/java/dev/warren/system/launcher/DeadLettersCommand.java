@@ -3,15 +3,15 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.Await;
 import dev.warren.local.LocalException;
-import dev.warren.system.load.Edge;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Filter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine.ArgGroup;
@@ -46,23 +46,19 @@ public final class DeadLettersCommand extends WritingCommand {
                 description = "Only those of this service, for example order-service (default: all).")
         private String only;
 
-        /** Those that tell of their dead letters themselves. */
-        Map<String, Edge> edges() {
+        /** Of those that stand on the engine, by service. */
+        Map<String, Letters> letters() {
             var running = Running.partlyIn(Home.here());
-            var edges = new LinkedHashMap<String, Edge>();
-            for (Service service : chosen(running)) {
-                if (service.described().isOfEngine()) {
-                    edges.put(service.label(), running.edge(service));
-                }
-            }
-            return edges;
+            var all = new LinkedHashMap<String, Letters>();
+            chosen(running).forEach(service -> running.letters(service).ifPresent(it -> all.put(service.label(), it)));
+            return all;
         }
 
         /** How many messages others have left in their dead-letter queues, by queue. */
         Map<String, Long> queues() {
             var running = Running.partlyIn(Home.here());
             return running.messages(chosen(running).stream()
-                    .filter(service -> !service.described().isOfEngine())
+                    .filter(service -> running.letters(service).isEmpty())
                     .map(service -> service.described().participant().deadQueue())
                     .toList());
         }
@@ -85,10 +81,10 @@ public final class DeadLettersCommand extends WritingCommand {
         }
 
         /** The service that has a dead letter: ids are unique, so there is one at most. */
-        Edge of(UUID id) throws IOException {
-            for (Edge edge : edges().values()) {
-                if (edge.get("/dead-letters/" + id).status() == 200) {
-                    return edge;
+        Letters of(UUID id) {
+            for (Letters letters : letters().values()) {
+                if (letters.find(id).isPresent()) {
+                    return letters;
                 }
             }
             throw new LocalException(
@@ -97,7 +93,7 @@ public final class DeadLettersCommand extends WritingCommand {
     }
 
     /** Which dead letters. */
-    static final class Filter {
+    static final class Matching {
 
         @Option(
                 names = "--type",
@@ -108,43 +104,27 @@ public final class DeadLettersCommand extends WritingCommand {
         @Option(names = "--reason", paramLabel = "TEXT", description = "Only those whose reason holds this text.")
         private String reason;
 
-        String query() {
-            return parameter("type", type) + parameter("reason", reason);
+        Filter filter(Optional<DeadLetter.Status> status) {
+            return new Filter(status, Optional.ofNullable(type), Optional.ofNullable(reason));
         }
-    }
-
-    private static String parameter(String name, String value) {
-        return value == null ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
-    }
-
-    /** @throws LocalException with the service's own words if it refused */
-    private static JsonNode done(Edge.Answer answer) {
-        if (answer.status() != 200) {
-            throw new LocalException(
-                    answer.body().path("code").asText("REFUSED"),
-                    answer.body().path("detail").asText());
-        }
-        return answer.body();
     }
 
     @Command(name = "list", description = "List dead letters, newest first.")
     int list(
             @Mixin Holders holders,
-            @Mixin Filter which,
+            @Mixin Matching which,
             @Option(
                             names = "--status",
                             defaultValue = "PARKED",
                             description = "PARKED, REDRIVEN, HANDLED or DISCARDED (default: ${DEFAULT-VALUE}).")
-                    String status,
+                    DeadLetter.Status status,
             @Option(
                             names = "--limit",
                             defaultValue = "50",
                             description = "How many of each service at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
-                    int limit)
-            throws IOException {
-        for (var service : holders.edges().entrySet()) {
-            JsonNode page = done(service.getValue()
-                    .get("/dead-letters?limit=%s%s%s".formatted(limit, parameter("status", status), which.query())));
+                    int limit) {
+        for (var service : holders.letters().entrySet()) {
+            JsonNode page = service.getValue().list(which.filter(Optional.of(status)), limit);
             boolean more = page.hasNonNull("nextCursor");
             out().printf("%s: %s%s%n", service.getKey(), page.get("items").size(), more ? " and more" : "");
             for (JsonNode letter : page.get("items")) {
@@ -163,9 +143,8 @@ public final class DeadLettersCommand extends WritingCommand {
     }
 
     @Command(name = "show", description = "Show a dead letter: body, headers, history, and what was done about it.")
-    int show(@Mixin Holders holders, @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id)
-            throws IOException {
-        out().println(holders.of(id).get("/dead-letters/" + id).expect(200).toPrettyString());
+    int show(@Mixin Holders holders, @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id) {
+        out().println(holders.of(id).find(id).orElseThrow().toPrettyString());
         return 0;
     }
 
@@ -174,9 +153,8 @@ public final class DeadLettersCommand extends WritingCommand {
             @Mixin Holders holders,
             @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept in the audit.")
-                    String reason)
-            throws IOException {
-        JsonNode letter = done(holders.of(id).delete("/dead-letters/%s?%s".formatted(id, parameter("reason", reason))));
+                    String reason) {
+        JsonNode letter = holders.of(id).discard(id, reason);
         out().println(id + " " + letter.get("status").asText());
         return 0;
     }
@@ -203,38 +181,45 @@ public final class DeadLettersCommand extends WritingCommand {
             exitCodeList = {"0:all were handled", "1:one failed again, or could not be sent"})
     int redrive(
             @Mixin Holders holders,
-            @Mixin Filter which,
+            @Mixin Matching which,
             @ArgGroup(multiplicity = "1") Target target,
             @Option(
                             names = "--force",
                             description =
                                     "Also those so old that the inbox may have forgotten whether they were handled.")
-                    boolean force)
-            throws IOException {
+                    boolean force) {
         boolean handled = true;
         if (target.all) {
-            for (var service : holders.edges().entrySet()) {
-                String query = "?force=%s%s".formatted(force, which.query());
-                handled &= all(service.getKey(), service.getValue(), query);
+            for (var service : holders.letters().entrySet()) {
+                handled &= unlessRefused(
+                        service.getKey(),
+                        () -> all(service.getKey(), service.getValue(), which.filter(Optional.empty()), force));
             }
         } else {
             for (UUID id : target.ids) {
-                handled &= one(holders.of(id), id, force);
+                var letters = holders.of(id);
+                handled &= unlessRefused(id.toString(), () -> one(letters, id, force));
             }
         }
         return handled ? 0 : 1;
     }
 
-    private boolean one(Edge edge, UUID id, boolean force) throws IOException {
-        var sent = edge.post("/dead-letters/%s/redrive?force=%s".formatted(id, force));
-        if (sent.status() != 202) {
-            out().println(sent.body().path("detail").asText());
+    /** A refusal is told, and the next has its turn. */
+    private boolean unlessRefused(String what, BooleanSupplier redrive) {
+        try {
+            return redrive.getAsBoolean();
+        } catch (LocalException e) {
+            out().println(what + ": " + e.getMessage());
             return false;
         }
+    }
+
+    private boolean one(Letters letters, UUID id, boolean force) {
+        letters.redrive(id, force);
         Await.until(
                 ANSWER,
-                () -> !edge.read("/dead-letters/" + id).get("status").asText().equals("REDRIVEN"));
-        JsonNode letter = edge.read("/dead-letters/" + id);
+                () -> !letters.find(id).orElseThrow().get("status").asText().equals("REDRIVEN"));
+        JsonNode letter = letters.find(id).orElseThrow();
         String status = letter.get("status").asText();
         boolean handled = status.equals("HANDLED");
         out().printf(
@@ -243,28 +228,24 @@ public final class DeadLettersCommand extends WritingCommand {
         return handled;
     }
 
-    private boolean all(String service, Edge edge, String query) throws IOException {
-        var started = edge.post("/dead-letters/redrive" + query);
-        if (started.status() != 202) {
-            out().println(service + ": " + started.body().path("detail").asText());
-            return false;
-        }
-        String path = "/dead-letters/redrives/" + started.body().get("id").asText();
-        try (var bar = new ProgressBar(service, started.body().get("matching").asLong())) {
+    private boolean all(String service, Letters letters, Filter which, boolean force) {
+        var started = letters.redrive(which, force);
+        var id = UUID.fromString(started.get("id").asText());
+        try (var bar = new ProgressBar(service, started.get("matching").asLong())) {
             Await.until(REDRIVE, () -> {
-                JsonNode now = edge.read(path);
+                JsonNode now = letters.progress(id);
                 bar.stepTo(now.get("handled").asLong());
                 return !now.get("status").asText().equals("RUNNING");
             });
         }
-        JsonNode end = edge.read(path);
+        JsonNode end = letters.progress(id);
         out().printf(
                         "%s: %s of %s sent back, %s handled; %s%n",
                         service,
                         end.get("sent").asLong(),
                         end.get("matching").asLong(),
                         end.get("handled").asLong(),
-                        end.get("outcome").asText("still running: " + path));
+                        end.get("outcome").asText("still running: " + id));
         return end.get("status").asText().equals("DONE");
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Services of somebody's own that {@code --with} brings along: each has to fit in with all others. */
-final class Guests {
+public final class Guests {
 
     /** Administrators of broker and database, and what else has a log here. */
     private static final Set<String> RESERVED = Set.of("guest", ContainerBroker.USER, "postgres", "mail-sink");
@@ -40,6 +40,11 @@ final class Guests {
                 folder -> all.add(DescribedService.in(folder.toAbsolutePath().normalize())));
         all.requireSaid();
         return all.guests;
+    }
+
+    /** Those of these folders, in a system that has no others. */
+    public static List<DescribedService> in(List<Path> folders) {
+        return of(List.of(), folders).stream().map(Service::described).toList();
     }
 
     private void add(DescribedService described) {

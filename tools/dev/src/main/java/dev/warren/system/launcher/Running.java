@@ -68,6 +68,17 @@ public final class Running {
         return edge(url(service));
     }
 
+    /** Empty if the service does not keep them as the engine does. */
+    Optional<Letters> letters(Service service) {
+        var described = service.described();
+        if (described.isOfEngine()) {
+            return Optional.of(new Letters.AtEdge(edge(service)));
+        }
+        return described.hasDatabase()
+                ? StoredLetters.in(new DatabasePart(home, System.getenv()).of(service), described.participant())
+                : Optional.empty();
+    }
+
     private String url(Service service) {
         return state.url(state.running(service)
                 .orElseThrow(() -> notRunning(service.label()))
@@ -135,7 +146,7 @@ public final class Running {
         }
         return new LiveSystem(
                 participants(),
-                service -> databases.connect(Service.named(service, services())),
+                service -> databases.of(Service.named(service, services())).getConnection(),
                 admin(),
                 broker.vhost(),
                 administrator(),

@@ -59,8 +59,7 @@ public final class ServicePart {
         Service service = instance.service();
         String command = service.described().run();
         if (command != null) {
-            // The shell makes room for it: whoever stops that process stops the service.
-            return List.of("sh", "-c", "exec " + command);
+            return shell(command);
         }
         BuiltJar program = service.program(home);
         var flags = new ArrayList<>(List.of("-XX:ErrorFile=" + home.log(instance.label()) + ".crash"));
@@ -68,6 +67,12 @@ public final class ServicePart {
             flags.add("@" + home.certificates().jvmOptions());
         }
         return Detached.java(arguments(program, program.copied(), instance.isFirst(), flags));
+    }
+
+    /** A service's own command, in which {@code java} is ours: the machine's may be too old. */
+    public static List<String> shell(String command) {
+        // The shell makes room for it: whoever stops that process stops the service.
+        return List.of("sh", "-c", "PATH=$0/bin:$PATH; exec " + command, System.getProperty("java.home"));
     }
 
     /**
@@ -117,6 +122,7 @@ public final class ServicePart {
             environment.put(
                     "RABBITMQ_URI",
                     "amqps://" + state.broker().host() + ":" + state.broker().port());
+            environment.computeIfPresent("BROKER_URI", (name, uri) -> uri.replaceFirst("amqp", "amqps"));
             environment.put("MICRONAUT_SERVER_SSL_ENABLED", "true");
             environment.put(
                     "MICRONAUT_CERTIFICATE_FILE_SERVER_PATH",

@@ -54,8 +54,7 @@ public final class TopologyCommand extends WritingCommand {
 
     @Override
     public Integer call() throws IOException {
-        List<DescribedService> guests =
-                Guests.of(List.of(), with).stream().map(Service::described).toList();
+        List<DescribedService> guests = Guests.in(with);
         if (file != null) {
             var all = Stream.concat(SystemTopology.SERVICES.stream(), guests.stream())
                     .toList();

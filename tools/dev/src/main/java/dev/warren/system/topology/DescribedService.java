@@ -213,10 +213,12 @@ public record DescribedService(
                     .ifPresent(type -> {
                         throw bad(
                                 file,
-                                "publishes %s, but what it publishes must begin with its noun, %s".formatted(type, itsNoun));
+                                "publishes %s, but what it publishes must begin with its noun, %s"
+                                        .formatted(type, itsNoun));
                     });
             String command = require(file, "run: a command", run, COMMAND, "python3 points.py");
-            return new DescribedService(folder, new Participant(itsName, itsNoun, consumes), publishes, database, command);
+            return new DescribedService(
+                    folder, new Participant(itsName, itsNoun, consumes), publishes, database, command);
         }
 
         private static String require(Path file, String what, @Nullable String value, Pattern pattern, String example) {

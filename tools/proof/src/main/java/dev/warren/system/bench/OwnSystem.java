@@ -5,7 +5,6 @@ import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.system.launcher.MailPart;
 import dev.warren.system.rig.Broker;
-import dev.warren.system.rig.Database;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site;
@@ -73,7 +72,8 @@ final class OwnSystem implements AutoCloseable {
         environment.put("RABBITMQ_ADDRESSES", "127.0.0.1:" + rig.broker().port());
         environment.put(
                 "DATASOURCES_DEFAULT_URL",
-                "jdbc:postgresql://127.0.0.1:%s/%s".formatted(rig.database().port(), Database.nameFor(service.name())));
+                "jdbc:postgresql://127.0.0.1:%s/%s"
+                        .formatted(rig.database().port(), rig.database().nameFor(service.name())));
         environment.put("MESSAGING_REGISTRY_INTERVAL", "5s");
         environment.put("MESSAGING_REGISTRY_EXPIRY", "15s");
         environment.put("EDGE_LOG_FORMAT", "text");

@@ -1,13 +1,16 @@
 package dev.warren.system.chaos;
 
 import dev.warren.system.chaos.Schedule.Plan;
+import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +43,16 @@ public final class ChaosCommand extends WritingCommand {
             description = "With a broker of three nodes, of which the faults hit the one that leads at that moment.")
     private boolean cluster;
 
+    @Option(
+            names = "--with",
+            paramLabel = "FOLDER",
+            description = "A service of your own takes part, and is killed at every fourth fault.")
+    private List<Path> with = List.of();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Plan plan = plan();
+        var guests = Guests.in(with);
         Home home = Home.here();
         var folder = RunFolder.emptied(home.local().resolve("chaos").resolve(Long.toString(plan.seed())));
         folder.write(plan);
@@ -55,7 +65,7 @@ public final class ChaosCommand extends WritingCommand {
                 home.project().relativize(folder.path()));
         Outcome outcome;
         try (var bar = new ProgressBar("chaos", plan.orders());
-                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT))) {
+                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests))) {
             bar.setExtraMessage("starting");
             outcome = new ChaosRun(plan, rig.start(), folder, bar).run();
         }

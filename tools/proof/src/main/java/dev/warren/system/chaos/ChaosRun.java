@@ -15,6 +15,7 @@ import dev.warren.system.check.collect.Usage;
 import dev.warren.system.load.Customers;
 import dev.warren.system.load.Customers.Wish;
 import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.ServiceProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class ChaosRun {
     private static final int RICH = 30;
 
     private static final int POOR = 3;
+    private static final int GUESTS_DIE_EVERY = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration TRY_AGAIN = Duration.ofSeconds(90);
     private static final Duration MEASURED_FOR = Duration.ofSeconds(12);
@@ -128,9 +130,14 @@ final class ChaosRun {
 
     private Done inflict(Planned planned, Fault fault, Sampler sampler) throws InterruptedException {
         Duration begun = sampler.now();
+        if (planned.number() % GUESTS_DIE_EVERY == 0) {
+            rig.guests().forEach(ServiceProcess::kill);
+        }
         attempt(planned, fault.inject());
         Thread.sleep(planned.lasts());
         attempt(planned, fault.heal());
+        // As an orchestrator would, also those that give up without broker or database.
+        rig.guests().stream().filter(guest -> !guest.isAlive()).forEach(ServiceProcess::launch);
         return new Done(planned, begun, sampler.now());
     }
 

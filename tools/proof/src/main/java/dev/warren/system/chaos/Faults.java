@@ -229,7 +229,7 @@ final class Faults {
         try (var connection = database.connect(service);
                 var end = connection.prepareStatement(
                         "select pg_terminate_backend(pid) from pg_stat_activity where usename = ?")) {
-            end.setString(1, Database.nameFor(service));
+            end.setString(1, rig.database().nameFor(service));
             end.execute();
         }
     }

@@ -114,7 +114,7 @@ final class CrashMatrix {
     }
 
     int crashes() {
-        return times * FailPoint.values().length;
+        return times * FailPoint.ofDeciders().length;
     }
 
     /**
@@ -221,6 +221,8 @@ final class CrashMatrix {
                 case BEFORE_DEADLINE_COMMIT, AFTER_DEADLINE_COMMIT -> List.of("order-service", "payment-service");
                 case BEFORE_EFFECT, EFFECT_UNANSWERED, AFTER_EFFECT ->
                     List.of("payment-service", "notification-service");
+                case BEFORE_CALLERS_COMMIT, AFTER_CALLERS_COMMIT, BEFORE_HANDLERS_COMMIT, AFTER_HANDLERS_COMMIT ->
+                    List.of();
             };
         }
 
@@ -231,6 +233,8 @@ final class CrashMatrix {
                 case AFTER_PUBLISH, AFTER_CONFIRM -> 15;
                 case BEFORE_DEADLINE_COMMIT, AFTER_DEADLINE_COMMIT -> 2;
                 case BEFORE_EFFECT, EFFECT_UNANSWERED, AFTER_EFFECT -> 5;
+                case BEFORE_CALLERS_COMMIT, AFTER_CALLERS_COMMIT, BEFORE_HANDLERS_COMMIT, AFTER_HANDLERS_COMMIT ->
+                    throw new IllegalArgumentException("no decider comes to " + point);
             };
         }
 
@@ -242,7 +246,7 @@ final class CrashMatrix {
         static Map<String, List<Crash>> of(int times, long seed) {
             var random = new Random(seed);
             Map<String, List<Crash>> crashes = new LinkedHashMap<>();
-            List<FailPoint> fewestPlacesFirst = Arrays.stream(FailPoint.values())
+            List<FailPoint> fewestPlacesFirst = Arrays.stream(FailPoint.ofDeciders())
                     .sorted(Comparator.comparingInt(point -> placesOf(point).size()))
                     .toList();
             for (FailPoint point : fewestPlacesFirst) {

@@ -63,7 +63,7 @@ public final class CrashMatrixCommand extends WritingCommand {
     }
 
     private static void tell(Result result, PrintWriter out) {
-        for (FailPoint point : FailPoint.values()) {
+        for (FailPoint point : FailPoint.ofDeciders()) {
             Map<String, Long> places = result.outcomes().stream()
                     .filter(it -> it.crash().point() == point && it.failure() == null)
                     .collect(Collectors.groupingBy(it -> it.crash().service(), TreeMap::new, Collectors.counting()));
@@ -72,6 +72,9 @@ public final class CrashMatrixCommand extends WritingCommand {
         result.violations().forEach(out::println);
         out.printf(
                 "fail points %s, crashes %s, violations %s, seed %s%n",
-                FailPoint.values().length, result.crashes(), result.violations().size(), result.seed());
+                FailPoint.ofDeciders().length,
+                result.crashes(),
+                result.violations().size(),
+                result.seed());
     }
 }

@@ -12,9 +12,11 @@ import dev.warren.local.Secrets;
 import dev.warren.local.Together;
 import dev.warren.system.launcher.BrokerPart;
 import dev.warren.system.launcher.Definitions;
+import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,10 +58,12 @@ public final class Broker implements AutoCloseable {
     /** The only one, or of a cluster the one that was hit last; the first at first. */
     private volatile RabbitNode node;
 
+    private final List<DescribedService> services;
     private final Map<String, String> passwords = new ConcurrentHashMap<>();
 
     /** Ends what an earlier rig may have left in the folder, and empties it. */
-    Broker(Path folder, boolean clustered) {
+    Broker(Path folder, boolean clustered, List<DescribedService> services) {
+        this.services = services;
         installation = RabbitInstallation.findOrInstall(log::info);
         RabbitCluster.find(folder).ifPresent(it -> it.running().forEach(RabbitNode::kill));
         RabbitNode.attach(folder).ifPresent(RabbitNode::kill);
@@ -85,7 +89,8 @@ public final class Broker implements AutoCloseable {
 
     /** With the users' names from the catalogue and the passwords of this rig; mends whatever is missing. */
     public void importDefinitions() {
-        String definitions = Definitions.withPasswords(SystemTopology.definitions(node.vhost()), this::password);
+        String definitions =
+                Definitions.withPasswords(SystemTopology.definitions(node.vhost(), services), this::password);
         admin().importDefinitions(TTL.matcher(definitions)
                 .replaceAll(ttl -> ttl.group(1) + Math.min(LONGEST_WAIT_MILLIS, Long.parseLong(ttl.group(2)))));
     }

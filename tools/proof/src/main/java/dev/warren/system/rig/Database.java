@@ -9,11 +9,10 @@ import dev.warren.local.Secrets;
 import dev.warren.messaging.Participant;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.topology.DescribedService;
-import dev.warren.system.topology.SystemTopology;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,12 +20,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The rig's PostgreSQL, with one database, its owner and its user for each service. Data survive every end of it. Thread-safe. */
 public final class Database implements AutoCloseable {
     private final LocalPostgres postgres;
+    private final List<Participant> participants;
     private final String password = Secrets.newPassword();
     private final int port = Ports.anyFree();
     private final AtomicInteger ends = new AtomicInteger();
 
     /** Ends the server that an earlier rig may have left in the folder, and empties it. */
-    Database(Path folder, Path programs) {
+    Database(Path folder, Path programs, List<DescribedService> services) {
+        participants = services.stream().map(DescribedService::participant).toList();
         LocalPostgres.in(folder, programs).stop();
         Folders.delete(folder);
         postgres = LocalPostgres.in(folder, programs);
@@ -37,7 +38,7 @@ public final class Database implements AutoCloseable {
         boolean isFirst = postgres.port() == 0;
         postgres.start(port);
         if (isFirst) {
-            for (Participant participant : SystemTopology.PARTICIPANTS) {
+            for (Participant participant : participants) {
                 String name = nameFor(participant.name());
                 postgres.createDatabase(name, role(ownerOf(name)), role(name));
             }
@@ -54,8 +55,8 @@ public final class Database implements AutoCloseable {
     }
 
     /** The name of a service's database, and of the role that reads and writes its tables. */
-    public static String nameFor(String service) {
-        return SystemTopology.PARTICIPANTS.stream()
+    public String nameFor(String service) {
+        return participants.stream()
                 .filter(participant -> participant.name().equals(service))
                 .map(DescribedService::databaseOf)
                 .findFirst()
@@ -67,6 +68,15 @@ public final class Database implements AutoCloseable {
         return postgres.connectAsSuperuser(nameFor(service));
     }
 
+    boolean hasTablesOfTheEngine(String service) {
+        try (var connection = connect(service);
+                var tables = connection.getMetaData().getTables(null, null, "messaging_schema_history", null)) {
+            return tables.next();
+        } catch (SQLException e) {
+            throw new LocalException("DATABASE_UNREADABLE", service + ": " + e.getMessage(), e);
+        }
+    }
+
     /** The password of every role. */
     String password() {
         return password;
@@ -75,12 +85,10 @@ public final class Database implements AutoCloseable {
     /** What a service has to know of it, on the port where it finds it. */
     Map<String, String> environment(String service, int reachedOn) {
         String name = nameFor(service);
-        var environment = new HashMap<>(DatabasePart.environment(
+        return DatabasePart.environment(
                 "jdbc:postgresql://127.0.0.1:%s/%s".formatted(reachedOn, name),
                 role(name),
-                Optional.of(role(ownerOf(name)))));
-        environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", "true");
-        return environment;
+                Optional.of(role(ownerOf(name))));
     }
 
     /** Blocks until it has stopped; open transactions are rolled back. */

@@ -11,10 +11,12 @@ import dev.warren.messaging.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
 import dev.warren.system.load.Edge;
+import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,14 +49,15 @@ public final class Rig implements AutoCloseable {
     private final AtomicInteger numbers = new AtomicInteger();
     private final Map<String, Integer> kills = new ConcurrentHashMap<>();
     private final Map<String, List<ServiceProcess>> instances = new LinkedHashMap<>();
+    private final List<ServiceProcess> guests = new ArrayList<>();
     private final Thread atExit = new Thread(this::end, "rig-at-exit");
     private boolean ended;
 
     private Rig(Site site, boolean clustered) {
         this.site = site;
         endWhatRunsFrom(programs());
-        broker = new Broker(site.folder().resolve("broker"), clustered);
-        database = new Database(site.folder().resolve("postgres"), site.programs());
+        broker = new Broker(site.folder().resolve("broker"), clustered, site.services());
+        database = new Database(site.folder().resolve("postgres"), site.programs(), site.services());
         Folders.delete(site.folder());
         mails = MailSink.keeping(MAILS);
         mailGate = MailGate.before(mails.smtpPort());
@@ -64,6 +67,14 @@ public final class Rig implements AutoCloseable {
         for (Participant participant : SystemTopology.PARTICIPANTS) {
             String name = participant.name();
             instances.put(name, new CopyOnWriteArrayList<>(List.of(instance(name, name, site.project()))));
+        }
+        for (var described : site.guests()) {
+            var guest = instance(
+                    Program.of(described, programs()), described.participant().name(), described.isOfEngine());
+            guests.add(guest);
+            if (described.isOfEngine()) {
+                instances.put(guest.name(), List.of(guest));
+            }
         }
     }
 
@@ -86,6 +97,13 @@ public final class Rig implements AutoCloseable {
     }
 
     private ServiceProcess instance(String service, String label, Path project) {
+        var built = new BuiltJar(project, programs().resolve(project.getFileName()), service);
+        return instance(Program.of(service, built, label.equals(service)), label, true);
+    }
+
+    /** @param rowsOnly whether it must refuse to work with the role that makes its tables */
+    private ServiceProcess instance(Program program, String label, boolean rowsOnly) {
+        String service = program.service();
         var toBroker = TcpProxy.to(broker.port());
         var toDatabase = TcpProxy.to(database.port());
         var environment = new HashMap<>(database.environment(service, toDatabase.port()));
@@ -97,10 +115,10 @@ public final class Rig implements AutoCloseable {
                 "NOTIFICATIONS_SMTP_PORT", Integer.toString(mailGate.port()),
                 // A server that goes dark may answer for ten minutes, which is longer than any run waits.
                 "NOTIFICATIONS_SMTP_TIMEOUT", "5s"));
+        environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
         environment.putAll(site.environment());
         return new ServiceProcess(
-                new BuiltJar(project, programs().resolve(project.getFileName()), service),
-                label.equals(service),
+                program,
                 site.folder().resolve("logs").resolve(label + ".log"),
                 environment,
                 toBroker,
@@ -118,14 +136,14 @@ public final class Rig implements AutoCloseable {
 
     /** Starts every instance and blocks until all are ready and know each other. */
     public Rig start() {
-        services().forEach(ServiceProcess::launch);
+        everybody().forEach(ServiceProcess::launch);
         awaitReady();
         return this;
     }
 
     /** Blocks until every instance is ready and knows every other, and nobody else. */
     public void awaitReady() {
-        services().forEach(ServiceProcess::awaitReady);
+        everybody().forEach(ServiceProcess::awaitReady);
         var all = services().stream().map(ServiceProcess::instance).collect(Collectors.toSet());
         for (ServiceProcess service : services()) {
             if (!Await.until(ACQUAINTED, () -> service.known().equals(all))) {
@@ -145,6 +163,15 @@ public final class Rig implements AutoCloseable {
     /** Every instance of every service, by service. */
     public Collection<ServiceProcess> services() {
         return instances.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Services of somebody's own; those with our HTTP edge are among the {@link #services}, too. */
+    public List<ServiceProcess> guests() {
+        return List.copyOf(guests);
+    }
+
+    private Stream<ServiceProcess> everybody() {
+        return Stream.concat(services().stream(), guests.stream()).distinct();
     }
 
     /** The instances of a service; the one that was there from the beginning comes first. */
@@ -217,7 +244,12 @@ public final class Rig implements AutoCloseable {
     /** Where the parts of it are found that run. */
     public LiveSystem live() {
         return new LiveSystem(
-                SystemTopology.PARTICIPANTS,
+                site.services().stream()
+                        .filter(it -> it.isOfEngine()
+                                || database.hasTablesOfTheEngine(
+                                        it.participant().name()))
+                        .map(DescribedService::participant)
+                        .toList(),
                 database::connect,
                 broker.admin(),
                 broker.vhost(),
@@ -243,7 +275,7 @@ public final class Rig implements AutoCloseable {
     private synchronized void end() {
         if (!ended) {
             ended = true;
-            Together.run(services().stream().<Runnable>map(service -> service::close));
+            Together.run(everybody().<Runnable>map(service -> service::close));
             mailGate.close();
             mails.close();
             database.close();

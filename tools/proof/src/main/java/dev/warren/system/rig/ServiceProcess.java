@@ -1,11 +1,9 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.Await;
-import dev.warren.local.BuiltJar;
 import dev.warren.local.LocalException;
 import dev.warren.local.Place;
 import dev.warren.local.Ports;
-import dev.warren.system.launcher.ServicePart;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Site.Extras;
 import java.io.IOException;
@@ -25,12 +23,7 @@ public final class ServiceProcess implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(45);
 
     private final String name;
-    private final BuiltJar program;
-
-    /** Copied once: what is built meanwhile is for the next rig. */
-    private final Path jar;
-
-    private final boolean isFirst;
+    private final Program program;
     private final Path log;
     private final Map<String, String> environment;
     private final TcpProxy toBroker;
@@ -41,22 +34,17 @@ public final class ServiceProcess implements AutoCloseable {
     private volatile Optional<Process> process = Optional.empty();
     private boolean closed;
 
-    /**
-     * @param isFirst of the instances of the service
-     * @param killed is told each time that it is
-     */
+    /** @param killed is told each time that it is */
     ServiceProcess(
-            BuiltJar program,
-            boolean isFirst,
+            Program program,
             Path log,
             Map<String, String> environment,
             TcpProxy toBroker,
             TcpProxy toDatabase,
             Runnable killed) {
-        this.name = program.module();
+        this.name = program.service();
         this.program = program;
-        this.jar = program.copied();
-        this.isFirst = isFirst;
+
         this.log = log;
         this.environment = environment;
         this.toBroker = toBroker;
@@ -117,10 +105,8 @@ public final class ServiceProcess implements AutoCloseable {
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:ErrorFile=" + log + ".crash"));
         flags.addAll(Place.flags());
         flags.addAll(extras.jvmFlags());
-        var command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(ServicePart.arguments(program, jar, isFirst, flags));
-        var builder = new ProcessBuilder(command)
+        var builder = program.with()
+                .apply(flags)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);

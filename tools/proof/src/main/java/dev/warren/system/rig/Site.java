@@ -1,10 +1,13 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.TestDatabase;
+import dev.warren.system.topology.DescribedService;
+import dev.warren.system.topology.SystemTopology;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Where a rig stands. Immutable.
@@ -13,8 +16,18 @@ import java.util.Map;
  * @param folder everything that the rig writes; emptied when it is set up
  * @param programs where PostgreSQL's programs are unpacked; outlives the rig
  * @param environment settings for every service, on top of the rig's own
+ * @param guests services of somebody's own, beside those of the project
  */
-public record Site(Path project, Path folder, Path programs, Map<String, String> environment) {
+public record Site(
+        Path project, Path folder, Path programs, Map<String, String> environment, List<DescribedService> guests) {
+
+    public Site(Path project, Path folder, Path programs, Map<String, String> environment) {
+        this(project, folder, programs, environment, List.of());
+    }
+
+    List<DescribedService> services() {
+        return Stream.concat(SystemTopology.SERVICES.stream(), guests.stream()).toList();
+    }
 
     /** The site of a test of this module. */
     public static Site ofTest(String name) {
@@ -29,7 +42,7 @@ public record Site(Path project, Path folder, Path programs, Map<String, String>
     public Site with(Map<String, String> more) {
         var all = new HashMap<>(environment);
         all.putAll(more);
-        return new Site(project, folder, programs, Map.copyOf(all));
+        return new Site(project, folder, programs, Map.copyOf(all), guests);
     }
 
     /** What one start of a service has besides: JVM flags such as {@code -Dwarren.fail-point=…}, and environment. */

@@ -15,6 +15,7 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
+import dev.warren.simulation.internal.Fault;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.UserInput;

@@ -13,6 +13,7 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.Purchase;
+import dev.warren.simulation.internal.Process;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Call;
 import dev.warren.users.domain.Account;
@@ -58,11 +59,11 @@ final class Customers {
         }
     }
 
-    private final World world;
+    private final Shop world;
     private final List<Registration> registrations = new ArrayList<>();
     private final List<Shopper> shoppers = new ArrayList<>();
 
-    Customers(World world) {
+    Customers(Shop world) {
         this.world = world;
         var users = new ArrayList<UserId>();
         for (int i = 0; i < world.setting.users(); i++) {

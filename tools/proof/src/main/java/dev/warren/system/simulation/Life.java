@@ -1,19 +1,15 @@
 package dev.warren.system.simulation;
 
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.orders.saga.Deadlines;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.Dice;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * What became of a world.
@@ -24,63 +20,19 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
 
     /** How many orders the world of a seed will place. */
     static int orders(long seed, Coverage coverage) {
-        return Setting.by(new Dice(seed, coverage)).orders();
+        return Setting.by(new Dice(seed, coverage::hit)).orders();
     }
 
     /** Lives the world of a seed; the same seed gives the same life. */
     static Life of(long seed, Parts parts, Coverage coverage) {
-        var dice = new Dice(seed, coverage);
-        var world = new World(dice, Setting.by(dice), parts, coverage);
+        var dice = new Dice(seed, coverage::hit);
+        var world = new Shop(dice, Setting.by(dice), parts, coverage);
         var violations = new ArrayList<Violation>();
-        if (!world.live()) {
+        if (!world.live(world.setting.chaos())) {
             violations.add(new Violation(Invariant.QUIET, "world", Long.toString(seed), "at rest", world.unrest()));
         }
         violations.addAll(Checker.check(new Witness(world).evidence()));
         return new Life(seed, world.setting.orders(), world.ways(), violations);
-    }
-
-    /** Chance by a seed: how often each fault happens is itself thrown first. */
-    private static final class Dice implements Chance {
-
-        private final SplittableRandom random;
-        private final int[] perMille = new int[Fault.values().length];
-        private final Coverage coverage;
-
-        Dice(long seed, Coverage coverage) {
-            this.random = new SplittableRandom(seed);
-            this.coverage = coverage;
-            for (Fault fault : Fault.values()) {
-                // The square makes rare faults likelier than frequent ones; some worlds know most faults, some hardly
-                // any.
-                double share = random.nextDouble();
-                perMille[fault.ordinal()] = random.nextBoolean() ? 0 : (int) Math.ceil(fault.most() * share * share);
-            }
-        }
-
-        @Override
-        public int below(int n) {
-            return n < 2 ? 0 : random.nextInt(n);
-        }
-
-        @Override
-        public boolean happens(Fault fault) {
-            int likely = perMille[fault.ordinal()];
-            boolean happens = likely > 0 && random.nextInt(1000) < likely;
-            if (happens) {
-                coverage.hit(fault);
-            }
-            return happens;
-        }
-
-        @Override
-        public int millis(int most) {
-            return random.nextInt(most + 1);
-        }
-
-        @Override
-        public void heal() {
-            Arrays.fill(perMille, 0);
-        }
     }
 
     /** The seeds of a run's worlds: the first is the run's own, so that one world alone can be lived again. */
@@ -137,22 +89,6 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
                             Duration.ofMillis(200 + chance.millis(5_000)),
                             Duration.ofMillis(200 + chance.millis(8_000))),
                     Duration.ofMinutes(5));
-        }
-
-        MessagingConfiguration messaging() {
-            return new MessagingConfiguration(
-                    batchSize,
-                    8,
-                    Duration.ofMillis(200),
-                    4,
-                    64,
-                    Duration.ofSeconds(2),
-                    Duration.ofSeconds(60),
-                    List.of(),
-                    List.of(),
-                    new OutboxConfiguration(100_000, 100, 8, Duration.ofSeconds(5), Duration.ofSeconds(10)),
-                    new RegistryConfiguration(Duration.ofSeconds(5), Duration.ofSeconds(15)),
-                    MigrationsConfiguration.BY_APPLICATION);
         }
     }
 }

@@ -5,8 +5,6 @@ import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.Database;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
@@ -20,6 +18,7 @@ import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
 import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.simulation.internal.Wiring;
 import dev.warren.system.simulation.Life.Setting;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.CreditDecider;
@@ -27,7 +26,7 @@ import dev.warren.users.domain.UserInput;
 import java.time.Duration;
 
 /** What a world is built of: production's parts. Whoever wants to know whether a broken one is noticed replaces it. */
-class Parts {
+class Parts extends Wiring {
 
     Decider<OrderId, Order, OrderInput, Void> orders(Deadlines deadlines) {
         return new OrderSaga(deadlines);
@@ -59,21 +58,5 @@ class Parts {
 
     String messageId(SendMail mail) {
         return mail.messageId();
-    }
-
-    Database tables(MemoryDatabase database, SimulatedBroker broker) {
-        return database.tables();
-    }
-
-    SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
-        return new SimulatedRelay(chance, broker);
-    }
-
-    /** A delivery was handed to the service. */
-    void received(SimulatedBroker.Consumer consumer) {}
-
-    /** It is time to look after the bindings. */
-    void bind(SimulatedBroker broker, Participant participant) {
-        broker.bindAgain(participant);
     }
 }

@@ -13,7 +13,10 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.payments.PaymentService;
 import dev.warren.payments.ProviderCalls;
-import dev.warren.system.simulation.Process.Kind;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.Fault;
+import dev.warren.simulation.internal.Process;
+import dev.warren.simulation.internal.Process.Kind;
 import dev.warren.users.UserService;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.UserInput;
@@ -28,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 /** The processes of a world. */
 final class Services {
 
-    private final World world;
-    final List<Process<?, ?, ?, ?>> all = new ArrayList<>();
+    private final Shop world;
+
     final List<Process<UserId, Account, UserInput, Void>> users;
     final List<Process<OrderId, Order, OrderInput, Void>> orders;
 
-    Services(World world, Coverage coverage) {
+    Services(Shop world, Coverage coverage) {
         this.world = world;
         Parts parts = world.parts;
         Tables tables = world.tables;
@@ -65,20 +68,22 @@ final class Services {
             Decider<K, S, I, F> decider,
             States<K, S, I> states,
             Optional<Effects<I, F>> effects) {
-        world.broker.declare(participant);
-        var database = world.tables.database(participant);
+
+        var database = world.database(participant);
         var kind = new Kind<>(
                 participant,
+                world.contracts,
                 new Failing<>(decider, world.chance),
                 states,
                 effects,
                 database,
-                world.parts.tables(database, world.broker));
+                world.parts.tables(database, world.broker),
+                world.parts);
         var processes = new ArrayList<Process<K, S, I, F>>();
         for (int i = 0; i < world.setting.instances(); i++) {
-            processes.add(new Process<>(world, all.size() + i + 1, kind));
+            processes.add(world.start(kind));
         }
-        all.addAll(processes);
+
         return processes;
     }
 

@@ -8,6 +8,8 @@ import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.Fault;
 import dev.warren.system.check.Evidence.Mailroom;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.simulation.Coverage.Noted;

@@ -5,6 +5,8 @@ import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
 import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.Fault;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Books.Entry;
 import java.time.Clock;

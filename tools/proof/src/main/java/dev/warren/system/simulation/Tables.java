@@ -2,15 +2,17 @@ package dev.warren.system.simulation;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
+import dev.warren.messaging.States.Change;
 import dev.warren.notifications.NotificationService;
 import dev.warren.orders.OrderService;
-import dev.warren.orders.saga.Order;
 import dev.warren.payments.PaymentService;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
+import dev.warren.simulation.internal.MemoryDatabase;
+import dev.warren.simulation.internal.Waiting;
+import dev.warren.simulation.internal.World;
 import dev.warren.users.UserService;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Reservation;
@@ -19,67 +21,25 @@ import dev.warren.users.domain.UserInput;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The four databases of a world and what is in them. */
 final class Tables {
 
-    final Map<String, MemoryDatabase> databases = new LinkedHashMap<>();
-    private final Chance chance;
-    private final Instant began;
     final AccountTable accounts;
     final OrderTable orders;
     final PaymentTable payments;
     final RecipientTable recipients;
 
-    Tables(Chance chance, Instant began) {
-        this.chance = chance;
-        this.began = began;
-        accounts = new AccountTable(database(UserService.PARTICIPANT));
-        orders = new OrderTable(database(OrderService.PARTICIPANT));
-        payments = new PaymentTable(database(PaymentService.PARTICIPANT));
-        recipients = new RecipientTable(database(NotificationService.PARTICIPANT));
-    }
-
-    MemoryDatabase database(Participant participant) {
-        return databases.computeIfAbsent(participant.name(), it -> new MemoryDatabase(chance, began));
-    }
-
-    /** Whether nothing waits for anything. */
-    boolean isAtRest() {
-        return deadlines().findAny().isEmpty()
-                && orders.rows.values().stream().allMatch(Order::isSettled)
-                && databases.values().stream().allMatch(database -> database.outbox.isEmpty());
-    }
-
-    /** When anything is given up or tried again. */
-    Stream<Instant> deadlines() {
-        return databases.values().stream().flatMap(database -> database.deadlines.get());
-    }
-
-    /** Rows that wait for a time, and what it means when that has passed. */
-    record Waiting<R, I>(Map<?, R> rows, Function<R, Instant> deadline, Function<R, I> passed) {
-
-        Stream<Instant> deadlines() {
-            return rows.values().stream().map(deadline).filter(Objects::nonNull);
-        }
-
-        List<I> due(Instant now, int limit) {
-            return rows.values().stream()
-                    .filter(row -> deadline.apply(row) != null && !now.isBefore(deadline.apply(row)))
-                    .sorted(Comparator.comparing(deadline))
-                    .limit(limit)
-                    .map(passed)
-                    .toList();
-        }
+    Tables(World world) {
+        accounts = new AccountTable(world.database(UserService.PARTICIPANT));
+        orders = new OrderTable(world.database(OrderService.PARTICIPANT));
+        payments = new PaymentTable(world.database(PaymentService.PARTICIPANT));
+        recipients = new RecipientTable(world.database(NotificationService.PARTICIPANT));
     }
 
     /** Accounts and reservations in memory. */

@@ -15,6 +15,7 @@ import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.system.check.Amount;
 import dev.warren.system.check.Books;
 import dev.warren.system.check.Evidence;
+import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
@@ -22,6 +23,7 @@ import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.User;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 /** Says what there is to see in a world, in the checker's words. */
 final class Witness {
 
-    private final World world;
+    private final Shop world;
     private final Tables tables;
 
-    Witness(World world) {
+    Witness(Shop world) {
         this.world = world;
         this.tables = world.tables;
     }
@@ -60,7 +62,7 @@ final class Witness {
                 Optional.of(world.calls),
                 books(),
                 traffic(),
-                Optional.of(world.broker.seen()),
+                Optional.of(seen()),
                 Optional.of(world.mail.mailroom()),
                 Optional.of(new Instances(world.views().keySet(), world.views(), List.of())),
                 Optional.empty());
@@ -162,7 +164,7 @@ final class Witness {
         Map<String, Set<String>> hears = new HashMap<>();
         Map<String, Set<UUID>> inboxes = new HashMap<>();
         Map<String, Set<UUID>> outboxes = new HashMap<>();
-        tables.databases.forEach((service, database) -> {
+        world.databases().forEach((service, database) -> {
             inboxes.put(service, database.inbox);
             outboxes.put(service, database.outbox.keySet());
         });
@@ -172,13 +174,17 @@ final class Witness {
                 world.broker.published().stream().map(this::event).toList(),
                 inboxes,
                 outboxes,
-                world.broker.parked(),
-                world.broker.poison);
+                world.broker.parked().stream()
+                        .map(it -> new Traffic.Parked(it.service(), it.messageId(), it.reason()))
+                        .toList(),
+                world.broker.poison.stream()
+                        .map(it -> new Traffic.Poison(it.service(), it.messageId()))
+                        .toList());
     }
 
     /** As it was said first, even if a later copy was published sooner; what was never said is as it was published. */
     private Traffic.Event event(Message published) {
-        Message message = tables.databases.values().stream()
+        Message message = world.databases().values().stream()
                 .map(database -> database.said.get(published.id()))
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -225,5 +231,24 @@ final class Witness {
 
     private static Amount amount(Money money) {
         return new Amount(money.getAmountMinorLong(), money.getCurrencyUnit().getCode());
+    }
+
+    /** As the management API would show it. */
+    private Broker seen() {
+        var shown = world.broker.queues().stream()
+                .map(queue -> new Broker.Queue(queue.owner.queue(), queue.ready(), queue.unacknowledged()))
+                .toList();
+        var catalogue = new LinkedHashSet<Broker.Binding>();
+        var there = new LinkedHashSet<Broker.Binding>();
+        for (var queue : world.broker.queues()) {
+            for (var binding : queue.owner.bindings()) {
+                var it = new Broker.Binding(binding.exchange(), queue.owner.queue(), binding.routingKey());
+                catalogue.add(it);
+                if (world.broker.isBound(queue, binding.routingKey())) {
+                    there.add(it);
+                }
+            }
+        }
+        return new Broker(shown, there, catalogue);
     }
 }

@@ -30,7 +30,7 @@ class CrashMatrixIT {
         try (var rig = Rig.at(site)) {
             var result = matrix.run(rig, history, crash -> {});
             assertThat(result.violations()).as("seed %s", seed).isEmpty();
-            assertThat(result.crashes()).isEqualTo(FailPoint.values().length);
+            assertThat(result.crashes()).isEqualTo(FailPoint.ofDeciders().length);
         }
     }
 }

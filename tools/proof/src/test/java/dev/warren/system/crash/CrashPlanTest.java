@@ -26,7 +26,7 @@ class CrashPlanTest {
     @ValueSource(ints = {1, 2, 20})
     void every_point_is_hit_as_often_as_asked(int times) {
         var plan = CrashPlan.of(times, SEED);
-        for (FailPoint point : FailPoint.values()) {
+        for (FailPoint point : FailPoint.ofDeciders()) {
             assertThat(all(plan).filter(crash -> crash.point() == point)).hasSize(times);
         }
     }

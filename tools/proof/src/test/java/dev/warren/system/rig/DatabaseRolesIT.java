@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.Participant;
 import dev.warren.system.NeedsNoSystem;
+import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -32,15 +32,14 @@ class DatabaseRolesIT {
     /** Named as the databases are. */
     static List<String> services() {
         return SystemTopology.PARTICIPANTS.stream()
-                .map(Participant::name)
-                .map(Database::nameFor)
+                .map(DescribedService::databaseOf)
                 .toList();
     }
 
     @BeforeAll
     void start() {
         var site = Site.ofTest("database-roles");
-        database = new Database(site.folder().resolve("postgres"), site.programs());
+        database = new Database(site.folder().resolve("postgres"), site.programs(), site.services());
         database.start();
         services().forEach(this::migrate);
     }

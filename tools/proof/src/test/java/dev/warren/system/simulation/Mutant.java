@@ -15,6 +15,7 @@ import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.outbox.Flight;
 import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.Outbox.Backlog;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
@@ -29,6 +30,10 @@ import dev.warren.payments.domain.ProviderCall;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
 import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.MemoryDatabase;
+import dev.warren.simulation.internal.SimulatedBroker;
+import dev.warren.simulation.internal.SimulatedRelay;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Credit;
 import dev.warren.users.domain.Reservation;
@@ -51,7 +56,7 @@ import org.joda.money.Money;
 enum Mutant {
     ACKNOWLEDGES_BEFORE_THE_COMMIT(new Parts() {
         @Override
-        void received(SimulatedBroker.Consumer consumer) {
+        public void received(SimulatedBroker.Consumer consumer) {
             consumer.acknowledgeAll();
         }
     }),
@@ -66,7 +71,7 @@ enum Mutant {
     })),
     DELETES_BEFORE_THE_CONFIRM(new Parts() {
         @Override
-        SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
+        public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
                 protected void left(Message message) {
@@ -77,7 +82,7 @@ enum Mutant {
     }),
     IGNORES_WHAT_COMES_BACK(new Parts() {
         @Override
-        SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
+        public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
                 protected void returned(Flight current, Message message) {}
@@ -86,7 +91,7 @@ enum Mutant {
     }),
     TAKES_A_REFUSED_MESSAGE_FOR_SENT(new Parts() {
         @Override
-        SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
+        public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
                 protected void landed(Message message, boolean sent) {
@@ -97,7 +102,7 @@ enum Mutant {
     }),
     LOSES_CONFIRMS_OF_A_FAILED_COMMIT(new Parts() {
         @Override
-        SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
+        public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
                 public void putBack(List<UUID> undeleted) {}
@@ -123,7 +128,7 @@ enum Mutant {
     })),
     PUBLISHES_BEFORE_THE_COMMIT(new Parts() {
         @Override
-        Database tables(MemoryDatabase database, SimulatedBroker broker) {
+        public Database tables(MemoryDatabase database, SimulatedBroker broker) {
             Database tables = super.tables(database, broker);
             return with(tables, new ForwardingOutbox(tables.outbox()) {
                 @Override
@@ -137,7 +142,7 @@ enum Mutant {
     }),
     FORGETS_TO_BIND_AGAIN(new Parts() {
         @Override
-        void bind(SimulatedBroker broker, Participant participant) {}
+        public void bind(SimulatedBroker broker, Participant participant) {}
     }),
     GIVES_UP_EARLY(new Parts() {
         @Override
@@ -309,7 +314,7 @@ enum Mutant {
     private static Parts inbox(UnaryOperator<Inbox> change) {
         return new Parts() {
             @Override
-            Database tables(MemoryDatabase database, SimulatedBroker broker) {
+            public Database tables(MemoryDatabase database, SimulatedBroker broker) {
                 Database it = super.tables(database, broker);
                 return new Database(
                         it.transactions(), change.apply(it.inbox()), it.outbox(), it.suspects(), it.publishing());
@@ -320,7 +325,7 @@ enum Mutant {
     private static Parts outbox(UnaryOperator<Outbox> change) {
         return new Parts() {
             @Override
-            Database tables(MemoryDatabase database, SimulatedBroker broker) {
+            public Database tables(MemoryDatabase database, SimulatedBroker broker) {
                 Database it = super.tables(database, broker);
                 return with(it, change.apply(it.outbox()));
             }

@@ -1,6 +1,8 @@
 package dev.warren.system.simulation;
 
 import dev.warren.orders.saga.Deadlines;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.Fault;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Violation;
 import dev.warren.system.simulation.Life.Setting;
@@ -49,7 +51,7 @@ final class SmallScope {
     }
 
     private void live(Script script) {
-        var world = new World(script, setting, new Parts(), coverage);
+        var world = new Shop(script, setting, new Parts(), coverage);
         script.begin();
         boolean known =
                 world.liveCoarsely(() -> script.isBeyondPath() && !seen.add(world.state() * 31 + script.faults()));

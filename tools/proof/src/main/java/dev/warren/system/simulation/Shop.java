@@ -1,0 +1,122 @@
+package dev.warren.system.simulation;
+
+import dev.warren.events.Catalogue;
+import dev.warren.events.Event;
+import dev.warren.events.EventContract;
+import dev.warren.events.OrderId;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Privacy;
+import dev.warren.orders.saga.Order;
+import dev.warren.simulation.internal.Chance;
+import dev.warren.simulation.internal.World;
+import dev.warren.system.check.Call;
+import dev.warren.system.simulation.Life.Setting;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The world of the four services, with their customers, the provider and the mail server. */
+final class Shop extends World {
+
+    final Setting setting;
+    final Parts parts;
+    final WorldEvents events = new WorldEvents();
+    final List<Contract<?>> contracts =
+            List.of(events.contract(), events.contract().saying(List.of("order.placed.v1")));
+    final Tables tables;
+    final SimulatedProvider provider;
+    final SimulatedMail mail;
+    private final Services services;
+    private final Customers customers;
+
+    /** The clients' record of what they asked and were answered. */
+    final List<Call> calls = new ArrayList<>();
+
+    Shop(Chance chance, Setting setting, Parts parts, Coverage coverage) {
+        super(
+                chance,
+                setting.batchSize(),
+                type -> Catalogue.find(type).filter(it -> !it.personal()).isPresent());
+        this.setting = setting;
+        this.parts = parts;
+        this.tables = new Tables(this);
+        this.provider = new SimulatedProvider(chance, clock);
+        this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
+        this.services = new Services(this, coverage);
+        this.customers = new Customers(this);
+    }
+
+    @Override
+    protected void offer(List<Runnable> steps) {
+        if (provider.isLate()) {
+            steps.add(provider::catchUp);
+        }
+        customers.offer(steps, services);
+    }
+
+    @Override
+    protected boolean areClientsDone() {
+        return customers.areDone();
+    }
+
+    @Override
+    protected boolean isSettled() {
+        return !provider.isLate() && tables.orders.rows.values().stream().allMatch(Order::isSettled);
+    }
+
+    @Override
+    public long state() {
+        return super.state() + customers.history();
+    }
+
+    /** One for each order. */
+    List<Long> ways() {
+        return tables.orders.rows.keySet().stream()
+                .map(order -> way(order.toString()))
+                .toList();
+    }
+
+    void note(String client, Instant askedAt, Call.Request request, Call.Outcome outcome) {
+        calls.add(new Call(calls.size() + 1L, client, askedAt, request, outcome));
+    }
+
+    Optional<Order> order(OrderId id) {
+        return Optional.ofNullable(tables.orders.rows.get(id));
+    }
+
+    /** The contract of all services, with most bodies left unwritten: JSON is what costs, and its own tests know it better. */
+    static final class WorldEvents {
+
+        /** Every so manyth event goes the whole way through JSON. */
+        private static final int WRITTEN = 64;
+
+        private static final byte UNWRITTEN = 0;
+        private static final int SIZE = 1 + Integer.BYTES;
+
+        private final List<Event> unwritten = new ArrayList<>();
+        private int said;
+
+        Contract<Event> contract() {
+            return EventContract.with(this::read, this::write, Privacy.NONE);
+        }
+
+        private byte[] write(String type, Event event) {
+            if (said++ % WRITTEN == 0) {
+                return Catalogue.write(type, event);
+            }
+            unwritten.add(event);
+            return ByteBuffer.allocate(SIZE)
+                    .put(UNWRITTEN)
+                    .putInt(unwritten.size() - 1)
+                    .array();
+        }
+
+        Event read(String type, byte[] body) {
+            return body.length == SIZE && body[0] == UNWRITTEN
+                    ? unwritten.get(ByteBuffer.wrap(body).getInt(1))
+                    : Catalogue.read(type, body);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>released</artifactId>
+    <packaging>pom</packaging>
+    <name>Warren: what was released</name>
+
+    <modules>
+        <!-- Written against the first release, and never changed. -->
+        <module>points-service</module>
+        <module>check</module>
+    </modules>
+</project>

@@ -1,0 +1,87 @@
+package dev.warren.messaging.deadletters;
+
+import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+
+/**
+ * What a redrive would lead to, as things are now.
+ *
+ * @param matching how many parked letters were tried
+ * @param failing how many would fail again, by reason
+ */
+public record Forecast(long matching, Map<String, Long> failing) {
+
+    /** Handles letters with the service's own code and rolls it back. */
+    public interface Trial {
+
+        /** @return the reason of each that fails */
+        Future<List<String>> of(List<DeadLetter> letters);
+    }
+
+    /** For so many the service's other work waits. */
+    private static final int AT_ONCE = 100;
+
+    private static final int PATIENCE_SECONDS = 60;
+
+    public long handled() {
+        return matching - failing.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Such as {@code 412 of 415 would be handled; 3 would fail again: no such user}. */
+    @Override
+    public String toString() {
+        var words = new StringBuilder("%s of %s would be handled".formatted(handled(), matching));
+        failing.forEach((reason, letters) -> words.append("; %s would fail again: %s".formatted(letters, reason)));
+        return words.toString();
+    }
+
+    static Forecast of(Filter filter, DataSource database, Trial trial) throws SQLException, InterruptedException {
+        var rows = new DeadLetterRows();
+        var ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()))
+                .iterator();
+        var failing = new TreeMap<String, Long>();
+        long matching = 0;
+        while (ids.hasNext()) {
+            var letters = new ArrayList<DeadLetter>();
+            try (var connection = database.getConnection()) {
+                while (ids.hasNext() && hasRoom(letters)) {
+                    rows.find(connection, ids.next(), Integer.MAX_VALUE).ifPresent(letters::add);
+                }
+            }
+            matching += letters.size();
+            outcome(trial.of(letters)).forEach(reason -> failing.merge(reason, 1L, Long::sum));
+        }
+        return new Forecast(matching, Collections.unmodifiableMap(failing));
+    }
+
+    /** One large body at a time is in memory. */
+    private static boolean hasRoom(List<DeadLetter> letters) {
+        return letters.isEmpty()
+                || letters.size() < AT_ONCE && letters.getLast().bodySize() <= MessageSize.SMALL;
+    }
+
+    private static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
+        try {
+            return trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new SQLException("no forecast: " + Failures.reason(Failures.deepest(e)), e);
+        } catch (TimeoutException e) {
+            throw new SQLException(
+                    "no forecast within %s s: see the service's condition".formatted(PATIENCE_SECONDS), e);
+        } finally {
+            trial.cancel(false);
+        }
+    }
+}

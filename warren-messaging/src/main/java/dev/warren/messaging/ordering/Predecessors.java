@@ -1,0 +1,83 @@
+package dev.warren.messaging.ordering;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.retention.AgedRows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The header in which an event names the last one of each type that was committed before it about the same subject, oldest first. Numbers would
+ * not do: a consumer of some of the types could not tell a gap from an event that is not for it.
+ */
+public final class Predecessors {
+
+    /** An event after so long a silence about its subject names none. */
+    public static final AgedRows FORGOTTEN = AgedRows.deleted("ordered_subjects", "last_at", Duration.ofDays(90));
+
+    private static final String HEADER = "cloudEvents:predecessors";
+    private static final Pattern ONE =
+            Pattern.compile("(?<!\\S)([^ =]+)=([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
+
+    private static final String LOCK = """
+            insert into ordered_subjects values (?, '', ?)
+            on conflict (subject) do update set last_at = excluded.last_at returning predecessors""";
+
+    /** @param id a UUIDv7 */
+    record Predecessor(String type, UUID id) {
+
+        Instant publishedAt() {
+            return Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
+        }
+
+        @Override
+        public String toString() {
+            return type + "=" + id;
+        }
+    }
+
+    private Predecessors() {}
+
+    /** The message as the next about its subject. Blocks while another transaction publishes about the same. */
+    public static Message name(Connection transaction, UUID subject, Message message, Instant now) throws SQLException {
+        String before = Sql.select(transaction, LOCK, row -> row.text("predecessors"), subject, now)
+                .getFirst();
+        var last = new Predecessor(message.routingKey(), message.id());
+        String after = Stream.concat(read(before).filter(it -> !it.type().equals(last.type())), Stream.of(last))
+                .map(Predecessor::toString)
+                .collect(Collectors.joining(" "));
+        Sql.update(transaction, "update ordered_subjects set predecessors = ? where subject = ?", after, subject);
+        return new Message(
+                message.id(),
+                message.exchange(),
+                message.routingKey(),
+                Headers.with(message.properties(), HEADER, before),
+                message.body());
+    }
+
+    /** Whether the event has a place in an order, if only the first. */
+    public static boolean areNamed(BasicProperties properties) {
+        return Headers.of(properties).containsKey(HEADER);
+    }
+
+    /** The last of one of these types; it has waited for all before it. */
+    static Optional<Predecessor> last(BasicProperties properties, Set<String> types) {
+        return read(String.valueOf(Headers.text(properties, HEADER)))
+                .filter(it -> types.contains(it.type()))
+                .reduce((older, newer) -> newer);
+    }
+
+    private static Stream<Predecessor> read(String header) {
+        return ONE.matcher(header).results().map(it -> new Predecessor(it.group(1), UUID.fromString(it.group(2))));
+    }
+}

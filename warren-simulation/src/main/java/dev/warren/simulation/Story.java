@@ -1,0 +1,117 @@
+package dev.warren.simulation;
+
+import dev.warren.messaging.Decider;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.Said;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One aggregate of a decider, step by step. Whatever is not as expected is an {@link AssertionError}. Immutable: one beginning may have many ends.
+ *
+ * {@snippet :
+ * Story.of(new TripSaga())
+ *         .given(new Book(id))
+ *         .after(Duration.ofSeconds(2))
+ *         .when(new TimedOut(id))
+ *         .expectEvents(new TripCancelled(id));
+ * }
+ */
+public final class Story<S, I, F> {
+
+    /** The time at which every story begins. */
+    public static final Instant BEGINNING = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final Decider<?, S, I, F> decider;
+    private final @Nullable S state;
+    private final Instant now;
+    private final @Nullable Decision<S, F> last;
+
+    private Story(Decider<?, S, I, F> decider, @Nullable S state, Instant now, @Nullable Decision<S, F> last) {
+        this.decider = decider;
+        this.state = state;
+        this.now = now;
+        this.last = last;
+    }
+
+    /** Of an aggregate that is not there yet. */
+    public static <S, I, F> Story<S, I, F> of(Decider<?, S, I, F> decider) {
+        return new Story<>(decider, null, BEGINNING, null);
+    }
+
+    public Story<S, I, F> givenState(S given) {
+        return new Story<>(decider, given, now, null);
+    }
+
+    /** Something that happened before, and must be no contradiction. */
+    public Story<S, I, F> given(I input) {
+        var next = when(input);
+        next.decided();
+        return new Story<>(decider, next.state, now, null);
+    }
+
+    public Story<S, I, F> after(Duration time) {
+        return new Story<>(decider, state, now.plus(time), last);
+    }
+
+    public Story<S, I, F> when(I input) {
+        var decision = decider.decide(state, input, now);
+        return new Story<>(decider, decision instanceof Decision.Decided<S, F> it ? it.state() : state, now, decision);
+    }
+
+    /** An event arrives, with the version of the aggregate that has published it. */
+    public Story<S, I, F> whenConsumed(Object event, long sequence) {
+        return when(decider.hear(event, sequence));
+    }
+
+    public Story<S, I, F> expectState(S expected) {
+        decided();
+        return expect("the state", expected, state);
+    }
+
+    /** The last step has published these, in this order, and no others. */
+    public Story<S, I, F> expectEvents(Object... expected) {
+        return expect(
+                "the events",
+                List.of(expected),
+                decided().stream()
+                        .flatMap(it -> it.said().stream())
+                        .map(Said::event)
+                        .toList());
+    }
+
+    /** The last step has asked for these, in this order, and no others. */
+    public Story<S, I, F> expectEffects(Object... expected) {
+        return expect(
+                "the effects",
+                List.of(expected),
+                decided().map(Decision.Decided::effects).orElse(List.of()));
+    }
+
+    public Story<S, I, F> expectIgnored() {
+        return expect("the decision", Decision.ignore(), last);
+    }
+
+    public Story<S, I, F> expectContradiction(String reason) {
+        return expect("the decision", Decision.contradiction(reason), last);
+    }
+
+    private Optional<Decision.Decided<S, F>> decided() {
+        return switch (last) {
+            case null -> throw new AssertionError("nothing has happened: call when(…) before you expect something");
+            case Decision.Contradiction<S, F> it -> throw new AssertionError("it is a contradiction: " + it.reason());
+            case Decision.Ignored<S, F> ignored -> Optional.empty();
+            case Decision.Decided<S, F> it -> Optional.of(it);
+        };
+    }
+
+    private Story<S, I, F> expect(String what, Object expected, @Nullable Object actual) {
+        if (!expected.equals(actual)) {
+            throw new AssertionError("expected %s %s but was %s".formatted(what, expected, actual));
+        }
+        return this;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.warren.simulation.internal;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.batch.Database;
+
+/** How a process meets database and broker: as in production. Whoever wants to know whether a broken part is noticed replaces it. */
+public class Wiring {
+
+    public Database tables(MemoryDatabase database, SimulatedBroker broker) {
+        return database.tables();
+    }
+
+    public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
+        return new SimulatedRelay(chance, broker);
+    }
+
+    /** A delivery was handed to the service. */
+    public void received(SimulatedBroker.Consumer consumer) {}
+
+    /** It is time to look after the bindings. */
+    public void bind(SimulatedBroker broker, Participant participant) {
+        broker.bindAgain(participant);
+    }
+}
