@@ -597,6 +597,8 @@
                         <configuration>
                             <doclint>all,-missing</doclint>
                             <quiet>true</quiet>
+                            <!-- On the class path: two jars for mail share their packages. -->
+                            <legacyMode>true</legacyMode>
                         </configuration>
                         <executions>
                             <execution>

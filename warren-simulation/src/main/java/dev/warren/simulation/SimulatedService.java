@@ -44,7 +44,7 @@ public final class SimulatedService<K extends Comparable<K>, S, I, F> {
     }
 
     /**
-     * Lets deadlines pass, as {@link States#due} does.
+     * Lets deadlines pass, as {@link dev.warren.messaging.States#due} does.
      *
      * @param deadline until when a state waits; null if it does not
      * @param passed the input that tells it so
