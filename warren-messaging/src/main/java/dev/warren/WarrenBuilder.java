@@ -21,6 +21,7 @@ import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.topology.Definitions;
+import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -262,7 +263,10 @@ public final class WarrenBuilder {
      * no password yet.
      */
     public String definitions(String vhost) {
-        return Definitions.of(vhost, List.of(participant()), contract().types(), Set.of());
+        var types = contract().types();
+        boolean journal = Settings.read(TopologySettings.class, (setting, type) -> settings.get(setting))
+                .journal();
+        return Definitions.of(vhost, List.of(participant()), types, journal ? Set.of() : types);
     }
 
     /** The service as the broker sees it. */

@@ -69,6 +69,7 @@ class WarrenIT {
                 .start();
         dispatch = service("dispatch", parcels)
                 .transactions(WarrenIT::inTransaction)
+                .set("messaging.topology.journal", false)
                 .publishes(ParcelSent.class)
                 .on(OrderPlaced.class, (order, transaction) -> pack(order))
                 .start();
@@ -169,6 +170,15 @@ class WarrenIT {
             dispatch.deadLetters().redrive(letter.id(), false, "somebody");
         }
         assertThat(sent().item()).isEqualTo("pen");
+    }
+
+    @Test
+    void the_journal_is_left_out_by_whoever_does_not_want_it() {
+        assertThat(vhost.admin().bindings(vhost.name()))
+                .filteredOn(it -> it.destination().equals("events.journal"))
+                .extracting(it -> it.routingKey())
+                .contains("order.placed.v1")
+                .doesNotContain("parcel.sent.v1");
     }
 
     private static ParcelSent sent() throws InterruptedException {

@@ -173,7 +173,7 @@ public final class Messaging implements AutoCloseable {
         DatabaseClock clock = surroundings.clock();
         MeterRegistry meters = surroundings.meters();
         participant = service.participant();
-        declaration = topology.declare() ? new Declaration(participant, service.contract()) : null;
+        declaration = topology.declare() ? new Declaration(participant, service.contract(), topology.journal()) : null;
         links = new Links(link(name + " publishes"), link(name + " consumes"));
         ConnectionFactory broker = surroundings.broker();
         var management = new Management(

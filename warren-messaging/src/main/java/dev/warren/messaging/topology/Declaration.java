@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -34,13 +33,13 @@ public final class Declaration {
 
     private final JsonNode definitions;
 
-    public Declaration(Participant participant, Contract<?> contract) {
+    public Declaration(Participant participant, Contract<?> contract, boolean journal) {
         var said = contract.types();
-        var personal = said.stream()
-                .filter(Predicate.not(contract.privacy()::isImpersonal))
+        var unkept = said.stream()
+                .filter(type -> !journal || !contract.privacy().isImpersonal(type))
                 .collect(Collectors.toSet());
         try {
-            definitions = JSON.readTree(Definitions.of("/", List.of(participant), said, personal));
+            definitions = JSON.readTree(Definitions.of("/", List.of(participant), said, unkept));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("definitions are JSON", e);
         }

@@ -3,6 +3,7 @@ package dev.warren.contest;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -16,13 +17,35 @@ final class WithWarren implements Contestant {
     private final DataSource database;
     private final Warren warren;
 
-    private WithWarren(DataSource database, ConnectionFactory broker) throws InterruptedException {
+    private WithWarren(DataSource database, ConnectionFactory broker) throws InterruptedException, SQLException {
+        String name = String.valueOf(System.getenv("CONTEST_NAME"));
+        if (!name.matches("warren(-no-journal|-full-outbox)?")) {
+            throw new IllegalArgumentException("there is no contestant " + name);
+        }
         this.database = database;
         this.warren = Warren.service("shop")
                 .database(database)
                 .broker(broker)
                 .publishes(OrderPlaced.class)
+                .set("messaging.topology.journal", !name.equals("warren-no-journal"))
                 .start();
+        if (name.equals("warren-full-outbox")) {
+            fillOutbox();
+        }
+    }
+
+    /** Ten million rows come and go, empty to spare the disk; 100,000 of full size stay, and are due tomorrow. */
+    private void fillOutbox() throws SQLException {
+        String insert = """
+                insert into outbox select uuidv7(), '', '', '', convert_to(repeat('x', ?), 'UTF8'), at, at
+                from generate_series(1, 100000), (select now() + ?::interval as at) as due""";
+        for (int time = 0; time < 100; time++) {
+            Sql.transact(database, transaction -> {
+                Sql.update(transaction, insert, 0, "0");
+                return Sql.update(transaction, "delete from outbox where claimed_at = now()");
+            });
+        }
+        Sql.transact(database, transaction -> Sql.update(transaction, insert, 900, "1 day"));
     }
 
     public static void main(String[] arguments) throws Exception {

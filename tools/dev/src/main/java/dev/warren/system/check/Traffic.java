@@ -40,7 +40,13 @@ public record Traffic(
             @Nullable UUID order,
             @Nullable UUID cause,
             @Nullable Amount amount,
-            @Nullable String reason) {}
+            @Nullable String reason) {
+
+        /** All that is known of it is that it has to be delivered: so it stands alone, as the first about a subject of its own. */
+        public static Event ofAGuest(UUID id, String type) {
+            return new Event(id, type, id, 1, Instant.EPOCH, null, null, null, null);
+        }
+    }
 
     /** @param messageId whatever the message said it was; null if nothing */
     public record Parked(

@@ -123,6 +123,9 @@ public final class DeadLettersCommand extends WritingCommand {
                             defaultValue = "50",
                             description = "How many of each service at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
                     int limit) {
+        if (limit < 1 || limit > 200) {
+            throw new LocalException("BAD_OPTION", "--limit must be 1..200 but was " + limit);
+        }
         for (var service : holders.letters().entrySet()) {
             JsonNode page = service.getValue().list(which.filter(Optional.of(status)), limit);
             boolean more = page.hasNonNull("nextCursor");
@@ -154,6 +157,9 @@ public final class DeadLettersCommand extends WritingCommand {
             @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept in the audit.")
                     String reason) {
+        if (reason.isBlank()) {
+            throw new LocalException("BAD_OPTION", "--reason must say why the message need not be handled");
+        }
         JsonNode letter = holders.of(id).discard(id, reason);
         out().println(id + " " + letter.get("status").asText());
         return 0;

@@ -57,8 +57,9 @@ public final class Running {
     /** Those of them that stand on the engine. */
     List<Participant> participants() {
         return services().stream()
+                .filter(service ->
+                        service.described().isOfEngine() || letters(service).isPresent())
                 .map(Service::described)
-                .filter(DescribedService::isOfEngine)
                 .map(DescribedService::participant)
                 .toList();
     }
@@ -142,7 +143,9 @@ public final class Running {
         var edges = new LinkedHashMap<String, Edge>();
         for (Instance instance : state.instances()) {
             State.ServiceRun run = state.run(instance);
-            edges.put(instance.service().at(run.port()), edge(state.url(run.port())));
+            if (instance.service().described().isOfEngine()) {
+                edges.put(instance.service().at(run.port()), edge(state.url(run.port())));
+            }
         }
         return new LiveSystem(
                 participants(),

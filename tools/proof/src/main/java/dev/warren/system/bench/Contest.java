@@ -196,7 +196,8 @@ final class Contest implements AutoCloseable {
                             "--enable-native-access=ALL-UNNAMED",
                             "-jar",
                             home.project()
-                                    .resolve("tools/contest/%s/target/contestant.jar".formatted(name))
+                                    .resolve("tools/contest/%s/target/contestant.jar"
+                                            .formatted(name.startsWith("warren-") ? "warren" : name))
                                     .toString())
                     .redirectError(home.local()
                             .resolve("contest")
@@ -215,6 +216,7 @@ final class Contest implements AutoCloseable {
                                             RabbitAdmin.encoded(admin.password()),
                                             broker.amqpPort(),
                                             name));
+            builder.environment().put("CONTEST_NAME", name);
             return builder.start();
         }
 

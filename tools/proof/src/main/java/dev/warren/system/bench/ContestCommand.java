@@ -23,8 +23,8 @@ public final class ContestCommand extends WritingCommand {
             names = "--contestants",
             split = ",",
             paramLabel = "NAME",
-            defaultValue = "by-hand,warren,spring-modulith,transaction-outbox",
-            description = "Who takes part (default: ${DEFAULT-VALUE}).")
+            defaultValue = "by-hand,warren,warren-no-journal,spring-modulith,transaction-outbox",
+            description = "Who takes part (default: ${DEFAULT-VALUE}); there is also warren-full-outbox.")
     private List<String> contestants = List.of();
 
     @Option(

@@ -146,7 +146,10 @@ public final class Rig implements AutoCloseable {
         everybody().forEach(ServiceProcess::awaitReady);
         var all = services().stream().map(ServiceProcess::instance).collect(Collectors.toSet());
         for (ServiceProcess service : services()) {
-            if (!Await.until(ACQUAINTED, () -> service.known().equals(all))) {
+            if (!Await.until(
+                    ACQUAINTED,
+                    () -> (guests.isEmpty() ? service.known() : LiveSystem.ofTheSameServices(service.known(), all))
+                            .equals(all))) {
                 throw new LocalException(
                         "SERVICES_UNACQUAINTED",
                         "%s knows %s and not %s; its log is %s"

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.chaos.Schedule.Plan;
+import dev.warren.system.launcher.Guests;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The short form of {@code ./warren chaos}: a schedule that is always the same. */
 @BesideTheSharedRig
@@ -22,8 +25,23 @@ class ChaosIT {
 
     @Test
     void six_faults_of_six_kinds_while_orders_are_placed_break_no_invariant() throws Exception {
+        run(Site.ofTest("chaos"));
+    }
+
+    /** Of what {@code -Pexamples} has built. */
+    @Test
+    @EnabledIfSystemProperty(named = "warren.long", matches = "true")
+    void nor_with_services_of_others_that_are_killed_meanwhile() throws Exception {
+        Site usual = Site.ofTest("chaos");
+        var guests = Guests.in(List.of(
+                usual.project().resolve("examples/plain-java"),
+                usual.project().resolve("tools/released/points-service")));
+        run(new Site(usual.project(), usual.folder(), usual.programs(), usual.environment(), guests));
+    }
+
+    private static void run(Site where) throws Exception {
         var plan = Plan.of(SEED, 300, 0, Duration.ZERO, FAULTS, Kind.Menu.SHORT, Duration.ofSeconds(3));
-        Site site = Site.ofTest("chaos").with(ChaosRun.ENVIRONMENT);
+        Site site = where.with(ChaosRun.ENVIRONMENT);
         var folder = RunFolder.emptied(Path.of("target", "chaos"));
         folder.write(plan);
         try (var rig = Rig.at(site);

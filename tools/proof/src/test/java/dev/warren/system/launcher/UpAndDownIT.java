@@ -132,6 +132,10 @@ class UpAndDownIT {
                 .satisfies(says("what does not run: stock"))
                 .satisfies(says("  from " + own));
         assertThat(pid(status(), "stock")).isPositive();
+        assertThat(Running.in(new Home(project)).live().edges())
+                .as("whom the checker asks")
+                .containsKey("order-service@8080")
+                .doesNotContainKey("stock@8084");
         assertThat(broker.bindings("warren"))
                 .anyMatch(binding -> binding.destination().equals("stock.events")
                         && binding.routingKey().equals("order.placed.v2"));

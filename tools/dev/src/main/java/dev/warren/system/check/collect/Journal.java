@@ -57,7 +57,7 @@ final class Journal {
     static Optional<Instant> each(LiveSystem system, Consumer<Event> consumer) {
         var journal = new JournalSource(system.administrator(), Instant.EPOCH);
         try {
-            journal.each(told -> event(told).ifPresent(consumer));
+            journal.each(told -> event(told, system).ifPresent(consumer));
             return journal.completeSince();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -66,7 +66,7 @@ final class Journal {
     }
 
     /** Empty if it is none that anybody could read. */
-    private static Optional<Event> event(Told told) {
+    private static Optional<Event> event(Told told, LiveSystem system) {
         BasicProperties properties = told.properties();
         try {
             JsonNode data = JSON.readTree(told.body());
@@ -74,6 +74,10 @@ final class Journal {
             String id = told.attribute("id").orElse("");
             boolean isForged = !id.equals(properties.getMessageId()) || !type.equals(properties.getType());
             Optional<EventType> known = Catalogue.find(type);
+            if (known.isEmpty()
+                    && system.participants().stream().anyMatch(it -> it.hears().contains(type))) {
+                return Optional.of(Event.ofAGuest(UUID.fromString(id), type));
+            }
             if (isForged || known.isEmpty()) {
                 return Optional.empty();
             }

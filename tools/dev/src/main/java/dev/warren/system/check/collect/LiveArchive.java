@@ -243,7 +243,8 @@ final class LiveArchive implements Archive {
             if (known.isEmpty()) {
                 throw new LocalException("REGISTRY_UNREADABLE", instance + " does not tell whom it knows");
             }
-            views.put(instance, known);
+            views.put(
+                    instance, LiveSystem.ofTheSameServices(known, system.edges().keySet()));
         });
         return new Instances(system.edges().keySet(), views, List.of());
     }

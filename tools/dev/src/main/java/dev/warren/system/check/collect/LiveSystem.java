@@ -6,11 +6,15 @@ import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.load.Edge;
+import dev.warren.system.topology.SystemTopology;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where the parts of a running system are found.
@@ -58,5 +62,18 @@ public record LiveSystem(
                 .findFirst()
                 .orElseThrow()
                 .getValue();
+    }
+
+    /** Without the instances of other services: a guest may announce itself or not. */
+    public static Set<String> ofTheSameServices(Set<String> instances, Set<String> ours) {
+        var services = Stream.concat(
+                        ours.stream().map(LiveSystem::serviceOf),
+                        SystemTopology.PARTICIPANTS.stream().map(Participant::name))
+                .toList();
+        return instances.stream().filter(it -> services.contains(serviceOf(it))).collect(Collectors.toSet());
+    }
+
+    private static String serviceOf(String instance) {
+        return instance.substring(0, instance.lastIndexOf('@'));
     }
 }
