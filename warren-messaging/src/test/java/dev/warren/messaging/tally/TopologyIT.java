@@ -76,7 +76,8 @@ class TopologyIT {
         world.publish(world.asked(tally, 0));
         await().until(() -> world.wire.take(TallyService.TALLY.deadQueue()) != null);
         world.awaitCounted();
-        assertThat(world.books.outbox()).isEqualTo(20);
+        // The parked copy keeps its row until it is confirmed.
+        await().untilAsserted(() -> assertThat(world.books.outbox()).isEqualTo(20));
         world.importDefinitions();
         world.awaitAccountsInOrder();
     }
