@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
-import org.testcontainers.containers.ContainerFetchException;
-import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.rabbitmq.RabbitMQContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -69,8 +67,9 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
 
     private static TestBroker pick() {
         return named().or(TestBroker::onUsualPorts)
-                .or(TestBroker::inDocker)
                 .or(TestBroker::installed)
+                // Last: without a registry it tries for minutes to fetch images of its own.
+                .or(TestBroker::inDocker)
                 .orElseThrow(() -> RabbitInstallation.notInstalled("The tests need a real broker and found none."));
     }
 
@@ -113,14 +112,14 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                 return Optional.empty();
             }
             container.start();
-        } catch (ContainerLaunchException | ContainerFetchException e) {
-            LOG.warn("Docker answers but could not start {}; looking for an installed broker", IMAGE, e);
+        } catch (RuntimeException e) {
+            LOG.warn("Docker answers but could not start {}", IMAGE, e);
             return Optional.empty();
         }
         RabbitAdmin admin = new RabbitAdmin(
                 URI.create(container.getHttpUrl()), container.getAdminUsername(), container.getAdminPassword());
         if (!admin.admitsUs()) {
-            LOG.warn("a container of {} runs but cannot be reached from here; looking for an installed broker", IMAGE);
+            LOG.warn("a container of {} runs but cannot be reached from here", IMAGE);
             container.stop();
             return Optional.empty();
         }
