@@ -231,7 +231,7 @@ public final class Warren implements AutoCloseable {
         return messaging.isReady();
     }
 
-    /** Takes no more events, finishes those that were taken, and publishes what was published. */
+    /** Takes no more events, finishes those that were taken, and empties the outbox. */
     @Override
     public void close() throws InterruptedException {
         repeats.close();

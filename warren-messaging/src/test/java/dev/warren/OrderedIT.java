@@ -3,6 +3,7 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -128,6 +129,18 @@ class OrderedIT {
             awaitLines(account, IntStream.rangeClosed(1, 60).boxed().toArray(Integer[]::new));
         }
         assertThat(count(lines, "held_events")).isZero();
+    }
+
+    @Test
+    void a_consumer_that_catches_up_gets_what_was_published_before_it_came() throws Exception {
+        Set<Booked> handled = ConcurrentHashMap.newKeySet();
+        try (var tables = (HikariDataSource) TestDatabase.fresh().pool();
+                var audit = service("audit", tables)
+                        .catchesUp()
+                        .on(Booked.class, (booked, transaction) -> handled.add(booked))
+                        .start()) {
+            patiently().until(() -> handled.contains(new Booked("old", 1)) && audit.isReady());
+        }
     }
 
     private Warren statements() throws InterruptedException {

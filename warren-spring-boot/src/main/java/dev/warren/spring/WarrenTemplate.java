@@ -118,7 +118,7 @@ public final class WarrenTemplate implements SmartLifecycle {
         transactions.executeWithoutResult(status -> inTransaction("handle events", events));
     }
 
-    /** Takes no more events, finishes those that were taken, and publishes what was published. */
+    /** Takes no more events, finishes those that were taken, and empties the outbox. */
     @Override
     public void stop() {
         running = false;

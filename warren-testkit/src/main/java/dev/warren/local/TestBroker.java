@@ -13,8 +13,8 @@ import org.testcontainers.utility.DockerImageName;
 
 /**
  * The real broker that the tests of this JVM use, picked once: the one that {@code WARREN_TEST_AMQP_URI} and {@code
- * WARREN_TEST_AMQP_ADMIN_URI} name; one on 5672 whose management API on 15672 admits guest; a container where Docker answers;
- * the installed RabbitMQ as a private node. What was started here is stopped when the JVM ends. Immutable.
+ * WARREN_TEST_AMQP_ADMIN_URI} name; one on 5672 whose management API on 15672 admits guest; the installed RabbitMQ as a private node;
+ * a container where Docker answers. What was started here is stopped when the JVM ends. Immutable.
  *
  * @param endsWithUs whether it was started by this JVM and ends with it
  */

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A shop that keeps its orders with JPA and its parcels with JDBC, and packs what it consumes of. */
+/** A shop that keeps its orders with JPA and its parcels with JDBC, and packs each order. */
 class ShopIT {
 
     @Event("order.placed.v1")
