@@ -33,7 +33,7 @@ class StoredLettersIT {
                 .broker(vhost.amqpUri().toString())
                 .publishes(Ordered.class)
                 .on(Ordered.class, (ordered, transaction) -> {
-                    if (failing.getAndSet(false)) {
+                    if (failing.get()) {
                         throw new ContradictionException("none left");
                     }
                 });
@@ -49,6 +49,7 @@ class StoredLettersIT {
                     letters.list(Filter.PARKED, 1).at("/items/0/id").asText());
             assertThat(letters.find(id).orElseThrow().toString()).contains("pen", "none left");
 
+            failing.set(false);
             letters.redrive(id, false);
 
             assertThat(Await.until(
