@@ -26,7 +26,7 @@ import java.util.stream.StreamSupport;
 
 /**
  * The administrator's view of one broker, through its management API. Every method blocks for one round trip, at most ten
- * seconds ({@link #importDefinitions}: a minute), and throws {@link RabbitAdminException} when the broker refuses or is not
+ * seconds to read and two minutes to change, and throws {@link RabbitAdminException} when the broker refuses or is not
  * reached. Thread-safe.
  */
 public final class RabbitAdmin {
@@ -36,7 +36,8 @@ public final class RabbitAdmin {
             .connectTimeout(Duration.ofSeconds(5))
             .build();
     private static final Duration USUAL = Duration.ofSeconds(10);
-    private static final Duration LONG = Duration.ofMinutes(1);
+    /** A vhost is made and deleted queue by queue, each flushed to disk, and behind the changes of others. */
+    private static final Duration LONG = Duration.ofMinutes(2);
 
     private final URI uri;
     private final String user;
@@ -139,7 +140,7 @@ public final class RabbitAdmin {
     public void importDefinitions(String definitions) {
         while (true) {
             try {
-                send("POST", "definitions", BodyPublishers.ofString(definitions), LONG);
+                send("POST", "definitions", BodyPublishers.ofString(definitions));
                 return;
             } catch (RabbitAdminException e) {
                 // Somebody else has made a user while the broker was about to make the same: now it is there.
@@ -192,22 +193,22 @@ public final class RabbitAdmin {
 
     /** Any read: the path is what follows {@code /api/}, its parts already {@link #encoded}. */
     public JsonNode get(String path) {
-        return send("GET", path, BodyPublishers.noBody(), USUAL);
+        return send("GET", path, BodyPublishers.noBody());
     }
 
     /** Any write of a named thing; the body is turned into JSON. */
     public JsonNode put(String path, Object body) {
-        return send("PUT", path, json(body), USUAL);
+        return send("PUT", path, json(body));
     }
 
     /** Any request that makes or does something; the body is turned into JSON. */
     public JsonNode post(String path, Object body) {
-        return send("POST", path, json(body), USUAL);
+        return send("POST", path, json(body));
     }
 
     /** Any deletion. */
     public void delete(String path) {
-        send("DELETE", path, BodyPublishers.noBody(), USUAL);
+        send("DELETE", path, BodyPublishers.noBody());
     }
 
     /** A name as one part of a path. */
@@ -225,11 +226,11 @@ public final class RabbitAdmin {
         }
     }
 
-    private JsonNode send(String method, String path, HttpRequest.BodyPublisher body, Duration timeout) {
+    private JsonNode send(String method, String path, HttpRequest.BodyPublisher body) {
         URI target = URI.create(uri + "/api/" + path);
         String basic = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
         HttpRequest request = HttpRequest.newBuilder(target)
-                .timeout(timeout)
+                .timeout(method.equals("GET") ? USUAL : LONG)
                 .header("Authorization", "Basic " + basic)
                 .header("Content-Type", "application/json")
                 .method(method, body)
