@@ -24,6 +24,10 @@
             <groupId>dev.warren</groupId>
             <artifactId>events-schema</artifactId>
         </dependency>
+        <dependency>
+            <groupId>com.stripe</groupId>
+            <artifactId>stripe-java</artifactId>
+        </dependency>
         <!-- They say what HTTP takes and answers, to whoever writes the documents; nothing needs them at run time. -->
         <dependency>
             <groupId>io.swagger.core.v3</groupId>

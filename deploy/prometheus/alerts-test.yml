@@ -235,6 +235,23 @@ tests:
               summary: 'orders are cancelled with PAYMENT_TIMEOUT'
               description: 'Nobody has answered them within their deadline.'
               runbook: 'docs/operations.md#an-order-is-stuck'
+  - name: WarrenOrdersWaiting
+    interval: 30s
+    input_series:
+      - series: 'warren_orders_waiting{cause="PAYMENT",instance="a"}'
+        values: '0+0x10 415+0x60'
+      - series: 'warren_orders_waiting{cause="BANK",instance="a"}'
+        values: '7+0x70'
+    alert_rule_test:
+      - { eval_time: 5m, alertname: WarrenOrdersWaiting, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: WarrenOrdersWaiting
+        exp_alerts:
+          - exp_labels: { severity: 'warning', cause: 'PAYMENT' }
+            exp_annotations:
+              summary: '415 orders wait longer than usual for PAYMENT'
+              description: './warren orders waiting tells for whom, and what helps.'
+              runbook: 'docs/operations.md#an-order-is-stuck'
   - name: WarrenPaymentsStuck
     interval: 30s
     input_series:

@@ -128,6 +128,15 @@ groups:
           description: Nobody has answered them within their deadline.
           runbook: docs/operations.md#an-order-is-stuck
 
+      - alert: WarrenOrdersWaiting
+        expr: max by (cause) (warren_orders_waiting{cause=~"CREDIT|PAYMENT|RELEASE"}) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} orders wait longer than usual for {{ $labels.cause }}"
+          description: ./warren orders waiting tells for whom, and what helps.
+          runbook: docs/operations.md#an-order-is-stuck
+
       - alert: WarrenPaymentsStuck
         expr: max(warren_payments_stuck) > 0
         for: 1m

@@ -245,6 +245,96 @@ channels:
           autoDelete: false
           vhost: warren
         bindingVersion: 0.3.0
+  payment.action-required.v1:
+    address: payment.action-required.v1
+    messages:
+      payment.action-required.v1:
+        $ref: "#/components/messages/payment.action-required.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.settling.v1:
+    address: payment.settling.v1
+    messages:
+      payment.settling.v1:
+        $ref: "#/components/messages/payment.settling.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.refund-succeeded.v1:
+    address: payment.refund-succeeded.v1
+    messages:
+      payment.refund-succeeded.v1:
+        $ref: "#/components/messages/payment.refund-succeeded.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.refund-failed.v1:
+    address: payment.refund-failed.v1
+    messages:
+      payment.refund-failed.v1:
+        $ref: "#/components/messages/payment.refund-failed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.disputed.v1:
+    address: payment.disputed.v1
+    messages:
+      payment.disputed.v1:
+        $ref: "#/components/messages/payment.disputed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.dispute-closed.v1:
+    address: payment.dispute-closed.v1
+    messages:
+      payment.dispute-closed.v1:
+        $ref: "#/components/messages/payment.dispute-closed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
   notification.sent.v1:
     address: notification.sent.v1
     messages:
@@ -336,6 +426,68 @@ channels:
           vhost: warren
         bindingVersion: 0.3.0
     description: The routing key is the question's reply-to.
+  user.search.v1.question:
+    address: user.search.v1
+    messages:
+      user.search.v1.question:
+        $ref: "#/components/messages/user.search.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  user.search.v1.answer:
+    address: null
+    messages:
+      user.search.v1.answer:
+        $ref: "#/components/messages/user.search.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the question's reply-to.
+  payment.search.v1.question:
+    address: payment.search.v1
+    messages:
+      payment.search.v1.question:
+        $ref: "#/components/messages/payment.search.v1.question"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: requests
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.search.v1.answer:
+    address: null
+    messages:
+      payment.search.v1.answer:
+        $ref: "#/components/messages/payment.search.v1.answer"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: replies
+          type: direct
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+    description: The routing key is the question's reply-to.
 operations:
   order-service.says.order.placed.v1:
     action: send
@@ -392,6 +544,15 @@ operations:
         mandatory: true
         timestamp: true
         bindingVersion: 0.3.0
+  order-service.hears.payment.action-required.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.action-required.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   order-service.hears.payment.captured.v1:
     action: receive
     channel:
@@ -410,10 +571,55 @@ operations:
       amqp:
         ack: true
         bindingVersion: 0.3.0
+  order-service.hears.payment.dispute-closed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.dispute-closed.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.disputed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.disputed.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.refund-failed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-failed.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.refund-succeeded.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-succeeded.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   order-service.hears.payment.refunded.v1:
     action: receive
     channel:
       $ref: "#/channels/payment.refunded.v1"
+    summary: "order-service hears it, on the queue order-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.settling.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.settling.v1"
     summary: "order-service hears it, on the queue order-service.events."
     bindings:
       amqp:
@@ -663,6 +869,72 @@ operations:
         mandatory: true
         timestamp: true
         bindingVersion: 0.3.0
+  payment-service.says.payment.action-required.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.action-required.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.settling.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.settling.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.refund-succeeded.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.refund-succeeded.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.refund-failed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.refund-failed.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.disputed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.disputed.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  payment-service.says.payment.dispute-closed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.dispute-closed.v1"
+    summary: payment-service says it.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
   payment-service.hears.order.cancelled.v1:
     action: receive
     channel:
@@ -761,6 +1033,33 @@ operations:
       amqp:
         ack: true
         bindingVersion: 0.3.0
+  notification-service.hears.payment.refund-failed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-failed.v1"
+    summary: "notification-service hears it, on the queue notification-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.payment.refund-succeeded.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-succeeded.v1"
+    summary: "notification-service hears it, on the queue notification-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.payment.settling.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.settling.v1"
+    summary: "notification-service hears it, on the queue notification-service.events."
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
   notification-service.hears.user.erased.v1:
     action: receive
     channel:
@@ -836,6 +1135,22 @@ operations:
     reply:
       channel:
         $ref: "#/channels/user.lookup.v1.answer"
+  user-service.answers.user.search.v1:
+    action: receive
+    summary: user-service answers it.
+    channel:
+      $ref: "#/channels/user.search.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/user.search.v1.answer"
+  payment-service.answers.payment.search.v1:
+    action: receive
+    summary: payment-service answers it.
+    channel:
+      $ref: "#/channels/payment.search.v1.question"
+    reply:
+      channel:
+        $ref: "#/channels/payment.search.v1.answer"
 components:
   securitySchemes:
     user:
@@ -1178,6 +1493,138 @@ components:
               amount: "64.40"
               currency: EUR
             providerReference: ref_019b2f510b2d7a94
+    payment.action-required.v1:
+      name: payment.action-required.v1
+      title: Action required
+      summary: The payment waits for the customer.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.action-required.v1"
+      bindings:
+        amqp:
+          messageType: payment.action-required.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            action: AUTHENTICATE
+            until: "2026-02-14T12:15:00Z"
+    payment.settling.v1:
+      name: payment.settling.v1
+      title: Payment settling
+      summary: "The bank has the payment, and may take days."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.settling.v1"
+      bindings:
+        amqp:
+          messageType: payment.settling.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            until: "2026-02-14T12:15:00Z"
+    payment.refund-succeeded.v1:
+      name: payment.refund-succeeded.v1
+      title: Refund succeeded
+      summary: Money was given back at somebody's wish. The refund of a cancellation is payment.refunded.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.refund-succeeded.v1"
+      bindings:
+        amqp:
+          messageType: payment.refund-succeeded.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            providerReference: re_3Nk1x2LkdIwHu7ix
+    payment.refund-failed.v1:
+      name: payment.refund-failed.v1
+      title: Refund failed
+      summary: "A refund has not reached the customer, though it may have succeeded before."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.refund-failed.v1"
+      bindings:
+        amqp:
+          messageType: payment.refund-failed.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+    payment.disputed.v1:
+      name: payment.disputed.v1
+      title: Payment disputed
+      summary: The customer has asked their bank for the money.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.disputed.v1"
+      bindings:
+        amqp:
+          messageType: payment.disputed.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            until: "2026-02-14T12:15:00Z"
+    payment.dispute-closed.v1:
+      name: payment.dispute-closed.v1
+      title: Dispute closed
+      summary: The bank has decided.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.dispute-closed.v1"
+      bindings:
+        amqp:
+          messageType: payment.dispute-closed.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            outcome: WON
     notification.sent.v1:
       name: notification.sent.v1
       title: Notification sent
@@ -1305,6 +1752,72 @@ components:
               available:
                 amount: "463.00"
                 currency: EUR
+    user.search.v1.question:
+      name: user.search.v1.question
+      title: "User search: question"
+      summary: Who has this address or name?
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.search.v1.question"
+      bindings:
+        amqp:
+          messageType: user.search.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            text: ada@example.org
+    user.search.v1.answer:
+      name: user.search.v1.answer
+      title: "User search: answer"
+      summary: "The users, of whom none is erased."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/user.search.v1.answer"
+      bindings:
+        amqp:
+          messageType: user.search.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            ids:
+              - 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+    payment.search.v1.question:
+      name: payment.search.v1.question
+      title: "Payment search: question"
+      summary: Which order has this payment?
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.search.v1.question"
+      bindings:
+        amqp:
+          messageType: payment.search.v1.question
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            text: pi_3Nk1x2LkdIwHu7ix
+    payment.search.v1.answer:
+      name: payment.search.v1.answer
+      title: "Payment search: answer"
+      summary: The orders.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.search.v1.answer"
+      bindings:
+        amqp:
+          messageType: payment.search.v1.answer
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            ids:
+              - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
   schemas:
     cloudEvent:
       title: Attributes of a CloudEvent
@@ -1904,6 +2417,10 @@ components:
               type: string
               description: What the payment provider calls it.
               pattern: "^[a-z0-9_]{1,64}$"
+            exactToken:
+              type: string
+              description: "The token as the provider spells it, if it has capitals; token is then the same in lower case."
+              pattern: "^[A-Za-z0-9_]{1,64}$"
         deliveryCountry:
           type: string
           description: "Where it goes, as an ISO 3166-1 alpha-2 code such as DE; ZZ if it is not known."
@@ -1932,6 +2449,10 @@ components:
             - $ref: "#/components/schemas/positiveMoney"
         paymentMethod:
           $ref: "#/components/schemas/paymentMethod"
+        exactToken:
+          type: string
+          description: "The token as the provider spells it, if it has capitals; paymentMethod is then the same in lower case."
+          pattern: "^[A-Za-z0-9_]{1,64}$"
     order.confirmed.v1:
       title: Order confirmed
       description: "The payment is captured: the order stands."
@@ -2079,6 +2600,194 @@ components:
           description: What the payment provider calls the refund.
           allOf:
             - $ref: "#/components/schemas/providerReference"
+    payment.action-required.v1:
+      title: Action required
+      description: The payment waits for the customer.
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - action
+        - until
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What is to be paid.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        action:
+          description: "What the customer has to do; GET /payments/{id} tells them where."
+          enum:
+            - AUTHENTICATE
+            - CHOOSE_ANOTHER_METHOD
+        until:
+          type: string
+          description: "When the payment is declined otherwise. RFC 3339, in UTC."
+          pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?Z$"
+    payment.settling.v1:
+      title: Payment settling
+      description: "The bank has the payment, and may take days."
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - until
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What is to be paid.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        until:
+          type: string
+          description: "When the bank is expected to have decided. RFC 3339, in UTC."
+          pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?Z$"
+    payment.refund-succeeded.v1:
+      title: Refund succeeded
+      description: Money was given back at somebody's wish. The refund of a cancellation is payment.refunded.
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - providerReference
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What this refund gave back.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        providerReference:
+          description: What the payment provider calls the refund.
+          allOf:
+            - $ref: "#/components/schemas/providerReference"
+    payment.refund-failed.v1:
+      title: Refund failed
+      description: "A refund has not reached the customer, though it may have succeeded before."
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What the customer is still owed of it.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+    payment.disputed.v1:
+      title: Payment disputed
+      description: The customer has asked their bank for the money.
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - until
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What is disputed.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        until:
+          type: string
+          description: "Until when the shop may answer. RFC 3339, in UTC."
+          pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?Z$"
+    payment.dispute-closed.v1:
+      title: Dispute closed
+      description: The bank has decided.
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - outcome
+      properties:
+        paymentId:
+          description: "The payment, as a lower-case UUID. There is one per order."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The order it is about, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The user who ordered, as a lower-case UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: What was disputed.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        outcome:
+          description: "For the shop: of a lost dispute the customer has the amount back."
+          enum:
+            - WON
+            - LOST
     notification.sent.v1:
       title: Notification sent
       description: The user was told how the order ended.
@@ -2256,3 +2965,53 @@ components:
               description: What further orders may take.
               allOf:
                 - $ref: "#/components/schemas/money"
+    user.search.v1.question:
+      title: "User search: question"
+      description: Who has this address or name?
+      type: object
+      required:
+        - text
+      properties:
+        text:
+          type: string
+          description: "Personal data: the beginning of an address, or of words of a name."
+          minLength: 1
+          maxLength: 254
+    user.search.v1.answer:
+      title: "User search: answer"
+      description: "The users, of whom none is erased."
+      type: object
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          description: With 201 of them there may be more.
+          maxItems: 201
+          items:
+            $ref: "#/components/schemas/userId"
+    payment.search.v1.question:
+      title: "Payment search: question"
+      description: Which order has this payment?
+      type: object
+      required:
+        - text
+      properties:
+        text:
+          type: string
+          description: "A payment's id, or what the provider calls it."
+          minLength: 1
+          maxLength: 254
+    payment.search.v1.answer:
+      title: "Payment search: answer"
+      description: The orders.
+      type: object
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          description: With 201 of them there may be more.
+          maxItems: 201
+          items:
+            $ref: "#/components/schemas/orderId"

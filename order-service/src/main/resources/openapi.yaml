@@ -28,6 +28,8 @@ security:
 tags:
   - name: Orders
     description: "Placed and cancelled without waiting for what follows, and read at any time. Answered by order-service."
+  - name: Prices
+    description: "What articles cost, and when. Answered by order-service."
   - name: Users
     description: "Who may order, and for how much. Answered by user-service."
   - name: Events
@@ -111,6 +113,48 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Page_DeadLetterView.Summary_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Dead letters
+  /dead-letters/forecast:
+    get:
+      summary: "What a redrive of all that are parked and match would do: they are handled in a transaction that is rolled back and speaks to nobody."
+      operationId: forecast
+      parameters:
+        - name: type
+          in: query
+          schema:
+            type: string
+        - name: reason
+          in: query
+          schema:
+            type: string
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLettersController.ForecastView"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -732,7 +776,7 @@ paths:
         - Management
   /notifications:
     get:
-      summary: "The caller's notifications, or those about an order: none as long as the order has not ended."
+      summary: "The caller's notifications, or those about an order."
       operationId: notifications
       parameters:
         - $ref: "#/components/parameters/orderId"
@@ -751,6 +795,83 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Notifications
+  /notifications/{id}/resend:
+    post:
+      summary: "Sends a mail again, to today's address and as a notification of its own."
+      operationId: resendMail
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "202":
+          description: on its way
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "it is still on its way, holds no more, has no address, or was sent again 15 times"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Notifications
+  /notifications/{id}/text:
+    get:
+      summary: The words of a mail.
+      description: "The words of a mail. They are not stored: this is today's template with today's name."
+      operationId: mailText
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NotificationController.MailView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -813,6 +934,16 @@ paths:
           in: query
           schema:
             $ref: "#/components/schemas/OrderStatus"
+        - name: q
+          in: query
+          description: "for support and operators, and audited: an address, a name, an amount, a day, a payment's reference, the id of an order, user, payment or mail, or either end of an order's id"
+          schema:
+            type: string
+        - name: waiting
+          in: query
+          description: "only those that wait for this, longer than usual"
+          schema:
+            $ref: "#/components/schemas/Wait"
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -870,6 +1001,12 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "the price list has another price, told as `price`, or none"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -880,6 +1017,114 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Orders
+  /orders/searches:
+    get:
+      summary: "The audit log: who has searched, and which orders they were shown."
+      operationId: searches
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Page_Searches.Searched_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Orders
+  /orders/waiting:
+    get:
+      summary: "The orders that wait longer than usual, by cause, the longest wait first."
+      operationId: waitingOrders
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Page_WaitingOrders.Group_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Orders
+  /orders/waiting/resend:
+    post:
+      summary: "Has up to 500 orders of a cause repeat their request, unless they have done so lately."
+      operationId: resendRequests
+      parameters:
+        - name: cause
+          in: query
+          required: true
+          schema:
+            $ref: "#/components/schemas/Wait"
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderListsController.Resent"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "431":
@@ -1059,6 +1304,12 @@ paths:
       operationId: payments
       parameters:
         - $ref: "#/components/parameters/orderId"
+        - name: needsSomebody
+          in: query
+          description: "only those that are UNRESOLVED, REFUND_FAILED or DISPUTED; not asked of an order's payment"
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/cursor"
       responses:
@@ -1130,10 +1381,124 @@ paths:
           $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Payments
+  /payments/{id}/method:
+    put:
+      summary: "Pays with another method, after one was declined; five in all."
+      operationId: chooseMethod
+      parameters:
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentController.OtherMethod"
+        required: true
+      responses:
+        "202":
+          description: the provider will be asked
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentSummary"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: it does not wait for another method
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Payments
+  /payments/{id}/refunds:
+    post:
+      summary: Gives money back; under an idempotency key at most once.
+      description: Gives money back; under an idempotency key at most once. The order and its credit stay as they are.
+      operationId: refundPayment
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentController.NewRefund"
+        required: true
+      responses:
+        "202":
+          description: the provider will be asked
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentSummary"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "so much is not left, it is disputed, or the key was used for another amount"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: the key was used for a request that asks for something else
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Payments
   /payments/{id}/retry:
     post:
       summary: "Has the provider asked again, with the same key, about a payment that nothing here could bring to an end; 409 if it is not such a one."
-      description: "Has the provider asked again, with the same key, about a payment that nothing here could bring to an end; 409 if it is not such a one. Whoever asks has made sure from the provider's books that it still knows the key, or has never done what it stands for: otherwise the money may move twice."
+      description: "Has the provider asked again, with the same key, about a payment that nothing here could bring to an end; 409 if it is not such a one. Whoever asks has made sure from the provider's books that it still knows the key, or has never done what it stands for: otherwise the money may move twice. A refund that has failed is made anew."
       operationId: retryPayment
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1170,6 +1535,130 @@ paths:
           $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Payments
+  /prices:
+    get:
+      summary: "Past, present and future prices, in the order in which they were set."
+      operationId: prices
+      parameters:
+        - name: sku
+          in: query
+          schema:
+            pattern: "^(?:[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*)$"
+            type: string
+            minLength: 1
+            maxLength: 64
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Page_Price_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Prices
+    post:
+      summary: "Replaces all prices of the articles that it names; other articles, and orders that are placed, stay as they are."
+      operationId: setPrices
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PriceController.NewPrices"
+        required: true
+      responses:
+        "204":
+          description: in force
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: periods overlap or are empty; nothing is changed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Prices
+    delete:
+      summary: Takes an article off the list.
+      operationId: removePrices
+      parameters:
+        - name: sku
+          in: query
+          required: true
+          schema:
+            pattern: "^(?:[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*)$"
+            type: string
+            minLength: 1
+            maxLength: 64
+      responses:
+        "204":
+          description: it is not on the list
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Prices
   /prometheus:
     get:
       operationId: metrics
@@ -1752,6 +2241,92 @@ paths:
           $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Users
+  /users/{id}/notes:
+    get:
+      summary: The notes on all of a user's orders.
+      operationId: notes
+      parameters:
+        - $ref: "#/components/parameters/id"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: as asked for
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Page_Notes.Note_"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Users
+    post:
+      summary: Writes a note on an order.
+      description: Writes a note on an order. It is erased with the user.
+      operationId: addNote
+      parameters:
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NoteController.NewNote"
+        required: true
+      responses:
+        "201":
+          description: written
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Notes.Note"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Users
   /users/{id}/orders:
     get:
       summary: A page of a user's orders with the user; without the user when nobody says in time who that is.
@@ -2233,6 +2808,55 @@ components:
           status: PARKED
           version: 1
           correlationId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+    DeadLettersController.ForecastView:
+      required:
+        - matching
+        - handled
+        - failing
+        - summary
+      type: object
+      properties:
+        matching:
+          type: integer
+          format: int64
+        handled:
+          type: integer
+          format: int64
+        failing:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+          description: "how many would fail again, for each reason"
+        summary:
+          type: string
+      examples:
+        - matching: 415
+          handled: 412
+          failing:
+            there is no such order: 3
+          summary: "412 of 415 would be handled; 3 would fail again: there is no such order"
+    Dispute:
+      required:
+        - reference
+        - amount
+        - until
+        - outcome
+      type: object
+      properties:
+        reference:
+          type: string
+        amount:
+          $ref: "#/components/schemas/Money"
+        until:
+          type: string
+          description: "when the shop may answer it, at the provider"
+          format: date-time
+        outcome:
+          oneOf:
+            - $ref: "#/components/schemas/PaymentStep.Outcome"
+            - type: "null"
+      description: The customer's complaint to their bank.
     FieldError:
       type: object
       description: One field to blame.
@@ -2356,6 +2980,69 @@ components:
           creditLimit:
             amount: "500"
             currency: EUR
+    NoteController.NewNote:
+      required:
+        - orderId
+        - text
+      type: object
+      properties:
+        orderId:
+          type: string
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        text:
+          pattern: "^(?:[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*)$"
+          type: string
+          minLength: 1
+          maxLength: 1000
+      additionalProperties: false
+      examples:
+        - orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+          text: Called; the mail was in the spam folder.
+    Notes.Note:
+      required:
+        - id
+        - orderId
+        - text
+        - byWhom
+        - at
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        orderId:
+          type: string
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        text:
+          type: string
+        byWhom:
+          type: string
+        at:
+          type: string
+          format: date-time
+      description: "A note on an order, which its customer does not see."
+      examples:
+        - id: 019b2f71-40d2-7c19-8e6a-3b5f7d9c1e08
+          orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+          text: Called; the mail was in the spam folder.
+          byWhom: support
+          at: "2026-01-31T12:35:10.866Z"
+    NotificationController.MailView:
+      required:
+        - subject
+        - text
+      type: object
+      properties:
+        subject:
+          type: string
+        text:
+          type: string
+      examples:
+        - subject: Your order is confirmed
+          text: "Hello Ada Lovelace, …"
     NotificationStatus:
       type: string
       description: "What a notification has come to, in one word."
@@ -2393,7 +3080,8 @@ components:
         channel:
           $ref: "#/components/schemas/Channel"
         template:
-          $ref: "#/components/schemas/Template"
+          type: string
+          description: "order-confirmed, order-cancelled, payment-settling, refund-succeeded or refund-failed"
         status:
           $ref: "#/components/schemas/NotificationStatus"
         reason:
@@ -2491,6 +3179,21 @@ components:
           $ref: "#/components/schemas/Money"
         taxRate:
           $ref: "#/components/schemas/TaxRate"
+    OrderListsController.Resent:
+      required:
+        - orders
+        - more
+      type: object
+      properties:
+        orders:
+          type: integer
+          format: int32
+        more:
+          type: boolean
+          description: "whether further ones wait, which the next call is for"
+      examples:
+        - orders: 415
+          more: false
     OrderRequest:
       required:
         - items
@@ -2509,7 +3212,7 @@ components:
           items:
             $ref: "#/components/schemas/OrderRequest.Item"
         paymentMethod:
-          pattern: "^(?:[a-z0-9_]{1,64})$"
+          pattern: "^(?:[A-Za-z0-9_]{1,64})$"
           type: string
         deliveryCountry:
           pattern: ^(AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY|HK|HM|HN|HR|HT|HU|ID|IE|IL|IM|IN|IO|IQ|IR|IS|IT|JE|JM|JO|JP|KE|KG|KH|KI|KM|KN|KP|KR|KW|KY|KZ|LA|LB|LC|LI|LK|LR|LS|LT|LU|LV|LY|MA|MC|MD|ME|MF|MG|MH|MK|ML|MM|MN|MO|MP|MQ|MR|MS|MT|MU|MV|MW|MX|MY|MZ|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU|WF|WS|XK|YE|YT|ZA|ZM|ZW|ZZ)$
@@ -2538,7 +3241,6 @@ components:
       required:
         - quantity
         - sku
-        - unitPrice
       type: object
       properties:
         sku:
@@ -2613,7 +3315,7 @@ components:
           type:
             - string
             - "null"
-          description: "`credit`, `payment`, `credit release`, `refund` (or word that nothing was taken), `credit release and refund`; null once it is settled"
+          description: "`credit`, `payment`, `customer`, `bank`, `credit release`, `refund` (or word that nothing was taken), `credit release and refund`; null once it is settled"
         deadline:
           type:
             - string
@@ -2685,6 +3387,28 @@ components:
               status: PARKED
               version: 1
               correlationId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+          nextCursor: null
+    Page_Notes.Note_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Notes.Note"
+        nextCursor:
+          type:
+            - string
+            - "null"
+      examples:
+        - items:
+            - id: 019b2f71-40d2-7c19-8e6a-3b5f7d9c1e08
+              orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+              text: Called; the mail was in the spam folder.
+              byWhom: support
+              at: "2026-01-31T12:35:10.866Z"
           nextCursor: null
     Page_NotificationSummary_:
       required:
@@ -2807,6 +3531,34 @@ components:
               providerReference: sim_019b2f510a3f7c55
               requestedAt: "2026-01-31T12:00:00.151Z"
               updatedAt: "2026-01-31T12:00:00.163Z"
+              action: null
+              actionUrl: null
+              until: null
+              refunds: []
+              disputes: []
+          nextCursor: null
+    Page_Price_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Price"
+        nextCursor:
+          type:
+            - string
+            - "null"
+      examples:
+        - items:
+            - sku: TEA-DARJEELING-250G
+              price:
+                amount: "12.50"
+                currency: EUR
+              from: "2026-01-01T00:00:00Z"
+              until: "2027-01-01T00:00:00Z"
           nextCursor: null
     Page_SchemaController.EventSchema_:
       required:
@@ -2827,6 +3579,29 @@ components:
             - name: order.placed.v1
               id: urn:warren:schema:order.placed.v1
               path: /schemas/order.placed.v1
+          nextCursor: null
+    Page_Searches.Searched_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Searches.Searched"
+        nextCursor:
+          type:
+            - string
+            - "null"
+      examples:
+        - items:
+            - id: 019b2f70-2c41-7a05-9b37-5e1d0c8f6a24
+              at: "2026-01-31T12:34:00.065Z"
+              byWhom: support
+              kind: Person
+              shown:
+                - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
           nextCursor: null
     Page_ServicesController.LiveInstance_:
       required:
@@ -2886,18 +3661,79 @@ components:
                   amount: "435.60"
                   currency: EUR
           nextCursor: null
+    Page_WaitingOrders.Group_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/WaitingOrders.Group"
+        nextCursor:
+          type:
+            - string
+            - "null"
+      examples:
+        - items:
+            - cause: CREDIT
+              orders: 415
+              waitsFor: "user-service, which does not run"
+              since: "2026-01-31T12:00:00.123Z"
+              end: cancelled at its deadline; nothing was paid
+              firstEnd: "2026-01-31T12:05:00.123Z"
+              step: "start it: ./warren up"
+              resendHelps: false
+          nextCursor: null
+    PaymentController.NewRefund:
+      type: object
+      properties:
+        amount:
+          $ref: "#/components/schemas/Money"
+      additionalProperties: false
+      examples:
+        - amount:
+            amount: "12.50"
+            currency: EUR
+    PaymentController.OtherMethod:
+      required:
+        - paymentMethod
+      type: object
+      properties:
+        paymentMethod:
+          pattern: "^(?:[A-Za-z0-9_]{1,64})$"
+          type: string
+          description: in the provider's words
+      additionalProperties: false
+      examples:
+        - paymentMethod: pm_card_visa
     PaymentStatus:
       type: string
       description: The states by the names that users and the database see.
       enum:
         - TOMBSTONE
         - CAPTURING
+        - AWAITING_CUSTOMER
+        - SETTLING
         - CAPTURED
         - DECLINED
         - REFUNDING
+        - REFUND_PENDING
         - REFUNDED
         - REFUND_FAILED
+        - DISPUTED
         - UNRESOLVED
+    PaymentStep.Action:
+      type: string
+      enum:
+        - AUTHENTICATE
+        - CHOOSE_ANOTHER_METHOD
+    PaymentStep.Outcome:
+      type: string
+      enum:
+        - WON
+        - LOST
     PaymentSummary:
       required:
         - id
@@ -2909,6 +3745,11 @@ components:
         - providerReference
         - requestedAt
         - updatedAt
+        - action
+        - actionUrl
+        - until
+        - refunds
+        - disputes
       type: object
       properties:
         id:
@@ -2942,8 +3783,31 @@ components:
           format: date-time
         updatedAt:
           type: string
-          description: when it entered its status
+          description: "when it entered its status, or a refund or a dispute did"
           format: date-time
+        action:
+          oneOf:
+            - $ref: "#/components/schemas/PaymentStep.Action"
+            - type: "null"
+        actionUrl:
+          type:
+            - string
+            - "null"
+          description: "where they authenticate: told to them alone, and only when they ask for this one payment; otherwise null"
+        until:
+          type:
+            - string
+            - "null"
+          description: when the wait for customer or bank ends; otherwise null
+          format: date-time
+        refunds:
+          type: array
+          items:
+            $ref: "#/components/schemas/Refund"
+        disputes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Dispute"
       description: A payment as people read it.
       examples:
         - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
@@ -2957,6 +3821,83 @@ components:
           providerReference: sim_019b2f510a3f7c55
           requestedAt: "2026-01-31T12:00:00.151Z"
           updatedAt: "2026-01-31T12:00:00.163Z"
+          action: null
+          actionUrl: null
+          until: null
+          refunds: []
+          disputes: []
+    Price:
+      required:
+        - sku
+        - price
+        - from
+        - until
+      type: object
+      properties:
+        sku:
+          type: string
+        price:
+          $ref: "#/components/schemas/Money"
+        from:
+          type:
+            - string
+            - "null"
+          description: the first moment at which it holds; null for ever since
+          format: date-time
+        until:
+          type:
+            - string
+            - "null"
+          description: the first moment at which it holds no more; null for good
+          format: date-time
+      description: "What one piece costs, tax included."
+      examples:
+        - sku: TEA-DARJEELING-250G
+          price:
+            amount: "12.50"
+            currency: EUR
+          from: "2026-01-01T00:00:00Z"
+          until: "2027-01-01T00:00:00Z"
+    PriceController.NewPrice:
+      required:
+        - price
+        - sku
+      type: object
+      properties:
+        sku:
+          pattern: "^(?:[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*)$"
+          type: string
+          minLength: 1
+          maxLength: 64
+        price:
+          $ref: "#/components/schemas/Money"
+        from:
+          type: string
+          description: "the first moment at which it holds; ever since, if left out"
+          format: date-time
+        until:
+          type: string
+          description: "the first moment at which it holds no more; never, if left out"
+          format: date-time
+      additionalProperties: false
+    PriceController.NewPrices:
+      required:
+        - prices
+      type: object
+      properties:
+        prices:
+          type: array
+          items:
+            $ref: "#/components/schemas/PriceController.NewPrice"
+      additionalProperties: false
+      examples:
+        - prices:
+            - sku: TEA-DARJEELING-250G
+              price:
+                amount: "12.50"
+                currency: EUR
+              from: "2026-01-01T00:00:00Z"
+              until: "2027-01-01T00:00:00Z"
     Problem:
       type: object
       description: Why a request could not be answered (RFC 9457).
@@ -3061,6 +4002,36 @@ components:
         - RUNNING
         - DONE
         - STOPPED
+    Refund:
+      required:
+        - key
+        - amount
+        - status
+        - reference
+      type: object
+      properties:
+        key:
+          type: string
+          description: "under which it was asked for; its reference, if somebody has made it at the provider"
+        amount:
+          $ref: "#/components/schemas/Money"
+        status:
+          $ref: "#/components/schemas/Refund.RefundStatus"
+        reference:
+          type:
+            - string
+            - "null"
+          description: what the provider calls it; null as long as it calls it nothing
+      description: Money on its way back.
+    Refund.RefundStatus:
+      type: string
+      description: "It only goes forward: a refund that has succeeded can still fail. One that has failed is REPLACED once another makes up for it."
+      enum:
+        - ASKED
+        - PENDING
+        - SUCCEEDED
+        - FAILED
+        - REPLACED
     SchemaController.EventSchema:
       required:
         - name
@@ -3083,6 +4054,42 @@ components:
         - name: order.placed.v1
           id: urn:warren:schema:order.placed.v1
           path: /schemas/order.placed.v1
+    Searches.Searched:
+      required:
+        - id
+        - at
+        - byWhom
+        - kind
+        - shown
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        at:
+          type: string
+          format: date-time
+        byWhom:
+          type: string
+        kind:
+          type: string
+          description: "by what: Id, PartOfId, Day, Amount, Reference or Person"
+        shown:
+          type: array
+          description: the orders that they were shown
+          items:
+            type: string
+            format: uuid
+            pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+      description: Somebody has searched.
+      examples:
+        - id: 019b2f70-2c41-7a05-9b37-5e1d0c8f6a24
+          at: "2026-01-31T12:34:00.065Z"
+          byWhom: support
+          kind: Person
+          shown:
+            - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
     ServicesController.LiveInstance:
       required:
         - name
@@ -3161,12 +4168,6 @@ components:
       pattern: "^0(\\.[0-9]{1,4})?$"
       examples:
         - "0.19"
-    Template:
-      type: string
-      description: What a notification tells.
-      enum:
-        - order-confirmed
-        - order-cancelled
     Trace:
       required:
         - traceId
@@ -3464,3 +4465,62 @@ components:
           $ref: "#/components/schemas/Money"
         available:
           $ref: "#/components/schemas/Money"
+    Wait:
+      type: string
+      description: "What an order can wait for, and how that ends if nobody does anything."
+      enum:
+        - CREDIT
+        - PAYMENT
+        - CUSTOMER
+        - BANK
+        - RELEASE
+        - REFUND
+    WaitingOrders.Group:
+      required:
+        - cause
+        - orders
+        - waitsFor
+        - since
+        - end
+        - firstEnd
+        - step
+        - resendHelps
+      type: object
+      properties:
+        cause:
+          $ref: "#/components/schemas/Wait"
+        orders:
+          type: integer
+          format: int64
+        waitsFor:
+          type: string
+          description: "whom, in words"
+        since:
+          type: string
+          description: when the oldest of them began to wait
+          format: date-time
+        end:
+          type: string
+          description: how each ends if nobody does anything
+        firstEnd:
+          type:
+            - string
+            - "null"
+          description: when the first of them is given up; null if none is
+          format: date-time
+        step:
+          type: string
+          description: what helps
+        resendHelps:
+          type: boolean
+          description: whether that is `POST /orders/waiting/resend`
+      description: Orders that wait for the same; `GET /orders?waiting=` lists them.
+      examples:
+        - cause: CREDIT
+          orders: 415
+          waitsFor: "user-service, which does not run"
+          since: "2026-01-31T12:00:00.123Z"
+          end: cancelled at its deadline; nothing was paid
+          firstEnd: "2026-01-31T12:05:00.123Z"
+          step: "start it: ./warren up"
+          resendHelps: false

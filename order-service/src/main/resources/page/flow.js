@@ -103,6 +103,6 @@ function motionInWords(oneIn, isPaused) {
 }
 
 function countInWords(accepted, since) {
-  const whose = claims()?.operator === false ? "of your own " : "";
+  const whose = claims()?.role === "customer" ? "of your own " : "";
   return since === null ? "" : `All are counted: ${accepted.toLocaleString("en")} ${whose}since ${clock(since)}.`;
 }

@@ -21,13 +21,15 @@ export const onChange = (listener) => listeners.add(listener);
 /**
  * What the token says of itself, for display alone: the services check it.
  *
- * @returns {{user: string, operator: boolean, until: Date}|null} null without one, or if it cannot be read
+ * @returns {{user: string, operator: boolean, role: string, until: Date}|null} null without one, or if it cannot be read
  */
 export function claims() {
   try {
     const body = token().split(".")[1].replace(/-/g, "+").replace(/_/g, "/");
     const { sub, roles = [], exp } = JSON.parse(atob(body));
-    return { user: sub, operator: roles.includes("operator"), until: new Date(exp * 1_000) };
+    const operator = roles.includes("operator");
+    const role = operator ? "operator" : roles.includes("warren-support") ? "support" : "customer";
+    return { user: sub, operator, role, until: new Date(exp * 1_000) };
   } catch {
     return null;
   }

@@ -1,14 +1,15 @@
 import { h, setText, table } from "./dom.js";
+import { titled } from "./order-parts.js";
 import { eventInWords, orderInWords, speakerOf } from "./order-words.js";
-import { because, clock, duration, money } from "./words.js";
+import { clock, duration, money } from "./words.js";
 
 /**
  * An order as it stands, its timeline, and what others tell of it.
  *
- * @param {{onCancel: () => void}} actions
+ * @param {{onCancel: () => void, partsOf: (all: object) => Element[]}} actions
  * @returns {{element: Element, show: (all: object) => void, tick: () => void}} `tick` is for the countdown
  */
-export function orderView({ onCancel }) {
+export function orderView({ onCancel, partsOf }) {
   const state = h("p", { id: "order-state", role: "status" });
   const waits = h("dd", { id: "order-waits" });
   const next = h("dd", { id: "order-next" });
@@ -37,7 +38,7 @@ export function orderView({ onCancel }) {
       setText(next, words.next);
       cancel.hidden = order.status === "CANCELLED";
       facts.replaceChildren(...factsOf(order, all.events.items));
-      parts.replaceChildren(...timeline(all.events), ...payments(all.payments), ...notifications(all.notifications));
+      parts.replaceChildren(...partsOf(all), ...timeline(all.events));
       tick();
     },
   };
@@ -72,23 +73,8 @@ function timeline({ items, trouble }) {
   const rows = items.map(({ type, direction, handledAt }) => [
     h("td", { class: "num" }, `+${duration(Date.parse(handledAt) - begun)}`),
     clock(handledAt), speakerOf(type), eventInWords(type),
-    direction === "RECEIVED" ? "heard" : "said",
+    direction === "RECEIVED" ? "consumed" : "published",
     h("td", {}, h("code", {}, type)),
   ]);
-  return titled("Timeline", trouble, table("Timeline of the order", ["After", "At", "Who", "Did what", "The order", "Event"], rows, { id: "order-timeline" }), items);
-}
-
-function payments({ items, trouble }) {
-  const rows = items.map((it) => [money(it.amount), it.status + (it.reason ? `: ${because(it.reason)}` : ""), clock(it.updatedAt), it.providerReference ?? ""]);
-  return titled("Payment", trouble, table("Payments of the order", ["Amount", "Status", "Since", "The provider calls it"], rows), items);
-}
-
-function notifications({ items, trouble }) {
-  const rows = items.map((it) => [it.template, it.channel, it.status + (it.reason ? `: ${because(it.reason)}` : ""), clock(it.updatedAt)]);
-  return titled("Notifications", trouble, table("Notifications about the order", ["About", "By", "Status", "Since"], rows), items);
-}
-
-function titled(title, trouble, content, items) {
-  const none = h("p", { class: "soft" }, "None yet.");
-  return [h("h3", {}, title), trouble ? h("p", { class: "problem" }, trouble) : items.length === 0 ? none : content];
+  return titled("Timeline", { items, trouble }, table("Timeline of the order", ["After", "At", "Who", "Did what", "The order", "Event"], rows, { id: "order-timeline" }));
 }

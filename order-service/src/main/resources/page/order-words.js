@@ -20,6 +20,18 @@ export const OPEN = {
   },
 };
 
+/** Whom a payment can wait for. */
+const DELAYED = {
+  customer: {
+    state: "Waits for the customer", waits: "the customer to authenticate, or to choose another card",
+    next: "Once it is paid, the order is confirmed. If the customer does nothing, it is cancelled and nothing is charged.",
+  },
+  bank: {
+    state: "Waits for the bank", waits: "the customer's bank to settle the debit",
+    next: "That takes days. Once the money is there, the order is confirmed and the customer gets an email.",
+  },
+};
+
 /**
  * An order's state for people: where it is, whom it waits for, what comes next. Pure.
  *
@@ -41,7 +53,7 @@ export function orderInWords({ status, reason, settled, waitingFor }) {
         next: settled ? "Nothing: credit and money are as if it had never been." : "Once that is said, credit and money are as if it had never been.",
       };
     default: // open, or said by a newer release while this page is open
-      return { state: status, waits: "a newer release", next: "Load this page again to see what it says.", ...OPEN[status], tone: "info" };
+      return { state: status, waits: "a newer release", next: "Load this page again to see what it says.", ...OPEN[status], ...DELAYED[waitingFor], tone: "info" };
   }
 }
 
@@ -61,6 +73,12 @@ const EVENTS = {
   "payment.captured": "captured the money",
   "payment.declined": "declined the payment",
   "payment.refunded": "gave the money back",
+  "payment.action-required": "asked the customer to act",
+  "payment.settling": "began to wait for the bank",
+  "payment.refund-succeeded": "made a refund",
+  "payment.refund-failed": "found that a refund has failed",
+  "payment.disputed": "found the payment disputed",
+  "payment.dispute-closed": "found the dispute decided",
   "notification.sent": "sent an email",
   "notification.failed": "could tell nobody",
 };

@@ -1,6 +1,7 @@
 import { Problem } from "./api.js";
 import { ask } from "./dialog.js";
 import { h, setText } from "./dom.js";
+import { orderParts } from "./order-parts.js";
 import { orderView } from "./order-view.js";
 import { shortId } from "./words.js";
 
@@ -58,12 +59,13 @@ export function mount(section, { api, feed, onSecond, say }) {
     const wanted = id;
     try {
       const order = await api.get(`/orders/${wanted}`);
-      const [events, payments, notifications] = await Promise.all([
+      const [events, payments, notifications, user, notes] = await Promise.all([
         part(`/orders/${wanted}/events?limit=100`), part(`/payments?orderId=${wanted}`), part(`/notifications?orderId=${wanted}`),
+        part(`/users/${order.userId}`), part(`/users/${order.userId}/notes`),
       ]);
       if (wanted === id) {
         tell("");
-        show({ order, events, payments, notifications });
+        show({ order, events, payments, notifications, user, notes });
       }
     } catch (e) {
       if (!(e instanceof Problem)) {
@@ -76,7 +78,8 @@ export function mount(section, { api, feed, onSecond, say }) {
   /** What another service tells of it: if it does not answer, the rest is shown all the same. */
   async function part(path) {
     try {
-      return { items: (await api.get(path)).items, trouble: null };
+      const answer = await api.get(path);
+      return { items: answer.items ?? [answer], trouble: null };
     } catch (e) {
       return { items: [], trouble: e.message };
     }
@@ -84,10 +87,14 @@ export function mount(section, { api, feed, onSecond, say }) {
 
   function show(all) {
     if (!view) {
-      view = orderView({ onCancel: cancel });
+      view = orderView({ onCancel: cancel, partsOf: orderParts({ api, say }, load) });
       place.replaceChildren(view.element);
     }
-    view.show(all);
+    // Drawing the same again would take the focus away.
+    if (view.shown !== JSON.stringify(all)) {
+      view.shown = JSON.stringify(all);
+      view.show(all);
+    }
   }
 
   async function cancel() {
@@ -115,7 +122,13 @@ export function mount(section, { api, feed, onSecond, say }) {
       load();
     }
   });
-  onSecond(() => view?.tick());
+  onSecond(async (second) => {
+    view?.tick();
+    // No event tells of further mails, or of notes.
+    if (view && second % 5 === 0) {
+      await load();
+    }
+  });
   addEventListener("hashchange", follow);
   follow();
 }

@@ -93,7 +93,8 @@ feed.onState((state) => {
 
 function showIdentity() {
   const claims = identity.claims();
-  const who = claims === null ? "a token" : `${claims.operator ? "operator" : "customer"} until ${clock(claims.until)}`;
+  document.body.dataset.role = claims?.role ?? "";
+  const who = claims === null ? "a token" : `${claims.role} until ${clock(claims.until)}`;
   setText($("identity-summary"), identity.token() === "" ? "Token: none" : `Token: ${who}`);
 }
 

@@ -27,7 +27,7 @@ export function mount(section, { api, onSecond, alarm, say }) {
       h("button", { type: "submit", class: "primary" }, "Set the provider"),
       h("button", { type: "button", onclick: () => set(WELL) }, "All well again")));
   section.append(
-    h("p", { class: "hint" }, "Simulated: no money moves. The switches hold until payment-service ends, and for the one instance of it that answers."),
+    h("p", { class: "hint" }, "With the simulated provider no money moves. Its switches hold until payment-service ends, and for the one instance of it that answers."),
     inForce, form);
 
   async function apply(event) {
@@ -68,13 +68,16 @@ export function mount(section, { api, onSecond, alarm, say }) {
   every(3, onSecond, async () => {
     try {
       const switches = await api.get(PATH);
+      form.hidden = false;
       show(switches);
       if (!isEdited && !form.contains(document.activeElement)) {
         fill(switches);
       }
     } catch (problem) {
-      setText(inForce, problem.message);
-      inForce.dataset.state = "bad";
+      // With a real provider there are no switches.
+      form.hidden = problem.status === 404;
+      setText(inForce, form.hidden ? "The simulated provider is not in use." : problem.message);
+      inForce.dataset.state = form.hidden ? "" : "bad";
     }
   });
 }

@@ -15,11 +15,15 @@ export function redriver({ api, say }, changed) {
       say("No dead letter waits to be sent back.");
       return;
     }
-    const text = `All that wait at ${services.join(", ")} are sent back: at each service one at first, then ten, then the rest, and no more as soon as one fails again.`;
+    const forecasts = await Promise.all(services.map(forecast));
+    const text = `All that wait at ${services.join(", ")} are sent back: at each service one at first, then ten, then the rest, and no more as soon as one fails again. Forecast: ${forecasts.join(" ")}`;
     if ((await ask({ title: "Send all back?", text, action: "Send them back" })) !== null) {
       await Promise.all(services.map(one));
     }
   }
+
+  const forecast = (service) => api.get(`/services/${service}/dead-letters/forecast`)
+    .then(({ summary }) => `at ${service} ${summary}.`, (problem) => `none for ${service}: ${problem.message}`);
 
   async function one(service) {
     const bar = h("progress", { value: 0, max: 1, "aria-label": `Sent back and handled at ${service}` });

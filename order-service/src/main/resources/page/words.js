@@ -19,6 +19,9 @@ export function duration(millis) {
     return `${seconds} s`;
   }
   const minutes = Math.floor(seconds / 60);
+  if (minutes >= 48 * 60) {
+    return `${Math.floor(minutes / (24 * 60))} days`;
+  }
   return minutes < 60 ? `${minutes} min ${seconds % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
@@ -30,8 +33,10 @@ export const count = (n, thing) => `${n.toLocaleString("en")} ${thing}${n === 1 
 
 const CLOCK = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
-/** 20:58:01, in the reader's time zone. */
-export const clock = (time) => CLOCK.format(new Date(time));
+const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
+
+/** 20:58:01 today, otherwise 3 Feb 2027, 20:58; in the reader's time zone. */
+export const clock = (time) => (new Date(time).toDateString() === new Date().toDateString() ? CLOCK : DAY).format(new Date(time));
 
 const REASONS = {
   UNKNOWN_USER: "the user is not known",
@@ -43,7 +48,7 @@ const REASONS = {
   BY_CUSTOMER: "the customer wanted it",
   DECLINED_BY_PROVIDER: "the provider declined it",
   ORDER_CANCELLED: "the order was cancelled before",
-  REFUND_REFUSED: "the provider refuses the refund",
+  REFUND_REFUSED: "a refund has not arrived",
   CAPTURE_UNKNOWN: "nobody knows whether the money was taken",
   REFUND_UNKNOWN: "nobody knows whether the money was given back",
   NO_ADDRESS: "there is no address to write to",

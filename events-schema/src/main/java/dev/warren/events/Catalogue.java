@@ -46,6 +46,12 @@ public final class Catalogue {
             event("payment.captured.v1", PaymentCaptured.class),
             event("payment.declined.v1", PaymentDeclined.class),
             event("payment.refunded.v1", PaymentRefunded.class),
+            event("payment.action-required.v1", PaymentStep.ActionRequired.class),
+            event("payment.settling.v1", PaymentStep.PaymentSettling.class),
+            event("payment.refund-succeeded.v1", PaymentStep.RefundSucceeded.class),
+            event("payment.refund-failed.v1", PaymentStep.RefundFailed.class),
+            event("payment.disputed.v1", PaymentStep.PaymentDisputed.class),
+            event("payment.dispute-closed.v1", PaymentStep.DisputeClosed.class),
             event("notification.sent.v1", NotificationSent.class),
             event("notification.failed.v1", NotificationFailed.class)));
 
@@ -53,7 +59,15 @@ public final class Catalogue {
     public static final RequestType<UserLookup, UserLookup.Found> USER_LOOKUP =
             new RequestType<>("user.lookup.v1", UserLookup.class, UserLookup.Found.class);
 
-    private static final List<RequestType<?, ?>> REQUESTS = List.of(USER_LOOKUP);
+    /** Asked of user-service: users, by address or name. */
+    public static final RequestType<Search, Search.Hits> USER_SEARCH =
+            new RequestType<>("user.search.v1", Search.class, Search.Hits.class);
+
+    /** Asked of payment-service: orders, by the id or the reference of their payment. */
+    public static final RequestType<Search, Search.Hits> PAYMENT_SEARCH =
+            new RequestType<>("payment.search.v1", Search.class, Search.Hits.class);
+
+    private static final List<RequestType<?, ?>> REQUESTS = List.of(USER_LOOKUP, USER_SEARCH, PAYMENT_SEARCH);
 
     private Catalogue() {}
 

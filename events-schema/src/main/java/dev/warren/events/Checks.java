@@ -1,5 +1,7 @@
 package dev.warren.events;
 
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.regex.Pattern;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,21 @@ final class Checks {
         present(field, value);
         if (!PAYMENT_METHOD.matcher(value).matches()) {
             throw new InvalidFieldException(field, "must be 1 to 64 of a-z, 0-9 and _ but was " + shown(value));
+        }
+    }
+
+    static void exactToken(@Nullable String exact, String token) {
+        if (exact != null && !(exact.matches("\\w+") && exact.equalsIgnoreCase(token))) {
+            throw new InvalidFieldException(
+                    "exactToken", "must be %s with its capitals but was %s".formatted(token, shown(exact)));
+        }
+    }
+
+    static Instant time(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeException e) {
+            throw new InvalidFieldException("time", "must be such as 2026-02-14T12:15:00Z but was " + shown(text));
         }
     }
 

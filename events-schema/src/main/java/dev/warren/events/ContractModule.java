@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
@@ -41,11 +42,15 @@ public final class ContractModule extends SimpleModule {
         addEnum(NotificationFailure.class);
         addEnum(Channel.class);
         addEnum(Template.class);
+        addEnum(PaymentStep.Action.class);
+        addEnum(PaymentStep.Outcome.class);
     }
 
     /** For events: an amount has exactly its currency's decimals, so what is read is written again unchanged. */
     public static ContractModule forEvents() {
-        return new ContractModule("warren-events", true);
+        var module = new ContractModule("warren-events", true);
+        module.addText(Instant.class, Checks::time);
+        return module;
     }
 
     /** For people: an amount may have fewer decimals than its currency, as in {@code "12.5"} or {@code "12"}. */

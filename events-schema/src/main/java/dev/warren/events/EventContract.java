@@ -2,6 +2,7 @@ package dev.warren.events;
 
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.requests.Request;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -29,5 +30,10 @@ public final class EventContract {
                 Event::subject,
                 event -> event.order().map(OrderId::value),
                 privacy);
+    }
+
+    /** A request as the runtime asks and answers it. */
+    public static <Q, A> Request<Q, A> request(RequestType<Q, A> type) {
+        return new Request<>(type.name(), type.question(), type.answer());
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** What order-service says. */
 public sealed interface OrderEvent extends Event {
@@ -54,13 +55,27 @@ public sealed interface OrderEvent extends Event {
         }
     }
 
-    /** The credit is reserved: payment-service is asked to capture the amount. */
-    record PaymentRequested(OrderId orderId, UserId userId, Money amount, String paymentMethod) implements OrderEvent {
+    /**
+     * The credit is reserved: payment-service is asked to capture the amount.
+     *
+     * @param exactToken as in {@link PaymentMethod}
+     */
+    record PaymentRequested(
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            String paymentMethod,
+            @Nullable String exactToken) implements OrderEvent {
         public PaymentRequested {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("amount", amount);
             Checks.paymentMethod("paymentMethod", paymentMethod);
+            Checks.exactToken(exactToken, paymentMethod);
+        }
+
+        public PaymentRequested(OrderId orderId, UserId userId, Money amount, String paymentMethod) {
+            this(orderId, userId, amount, paymentMethod, null);
         }
     }
 

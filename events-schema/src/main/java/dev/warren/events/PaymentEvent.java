@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.joda.money.Money;
 
 /** What payment-service says. */
-public sealed interface PaymentEvent extends Event {
+public sealed interface PaymentEvent extends Event
+        permits PaymentEvent.PaymentCaptured, PaymentEvent.PaymentDeclined, PaymentEvent.PaymentRefunded, PaymentStep {
 
     PaymentId paymentId();
 

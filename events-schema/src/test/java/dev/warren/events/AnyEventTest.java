@@ -8,6 +8,7 @@ import dev.warren.events.UserEvent.CreditLimitChanged;
 import dev.warren.events.UserEvent.CreditReleased;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,12 +55,14 @@ class AnyEventTest {
                 Arbitraries.of(CurrencyUnit.registeredCurrencies().stream()
                         .filter(currency -> !currency.isPseudoCurrency())
                         .toList());
-        private static final Arbitrary<String> METHOD = Arbitraries.strings()
+        private static final Arbitrary<PaymentMethod> METHOD = Arbitraries.strings()
+                .withChars('I', 'Z')
                 .withCharRange('a', 'z')
                 .withCharRange('0', '9')
                 .withChars('_')
                 .ofMinLength(1)
-                .ofMaxLength(64);
+                .ofMaxLength(64)
+                .map(PaymentMethod::spelled);
         private static final Arbitrary<String> COUNTRY =
                 Arbitraries.strings().withCharRange('A', 'Z').ofLength(2);
 
@@ -79,8 +82,17 @@ class AnyEventTest {
             if (type.eventClass() == OrderPlaced.class) {
                 return Combinators.combine(
                                 uuids().map(OrderId::new), uuids().map(UserId::new), orders(), METHOD, COUNTRY)
-                        .as((order, user, items, method, country) -> new OrderPlaced(
-                                order, user, items, OrderItem.total(items), PaymentMethod.card(method), country));
+                        .as((order, user, items, method, country) ->
+                                new OrderPlaced(order, user, items, OrderItem.total(items), method, country));
+            }
+            if (type.eventClass() == OrderEvent.PaymentRequested.class) {
+                return Combinators.combine(
+                                uuids().map(OrderId::new),
+                                uuids().map(UserId::new),
+                                CURRENCY.flatMap(it -> money(it, 1)),
+                                METHOD)
+                        .as((order, user, amount, method) -> new OrderEvent.PaymentRequested(
+                                order, user, amount, method.token(), method.exactToken()));
             }
             var values = Stream.of(type.eventClass().getRecordComponents())
                     .map(AnyEvent::value)
@@ -95,8 +107,9 @@ class AnyEventTest {
                 case "paymentId" -> uuids().map(PaymentId::new);
                 case "notificationId" -> uuids().map(NotificationId::new);
                 case "name", "providerReference" -> texts(200).asGeneric();
+                case "until" -> Arbitraries.longs().between(0, 1L << 42).map(Instant::ofEpochMilli);
                 case "email" -> emails().asGeneric();
-                case "paymentMethod" -> METHOD.asGeneric();
+
                 default -> {
                     long least = MAY_BE_ZERO.contains(component.getDeclaringRecord()) ? 0 : 1;
                     yield component.getType() == Money.class

@@ -38,6 +38,12 @@ class CatalogueTest {
                         "payment.captured.v1",
                         "payment.declined.v1",
                         "payment.refunded.v1",
+                        "payment.action-required.v1",
+                        "payment.settling.v1",
+                        "payment.refund-succeeded.v1",
+                        "payment.refund-failed.v1",
+                        "payment.disputed.v1",
+                        "payment.dispute-closed.v1",
                         "notification.sent.v1",
                         "notification.failed.v1");
     }

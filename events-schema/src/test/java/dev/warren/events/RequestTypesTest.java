@@ -37,7 +37,9 @@ class RequestTypesTest {
 
     @Test
     void the_catalogue_holds_the_requests_of_the_contract() {
-        assertThat(Catalogue.requests()).extracting(RequestType::name).containsExactly("user.lookup.v1");
+        assertThat(Catalogue.requests())
+                .extracting(RequestType::name)
+                .containsExactly("user.lookup.v1", "user.search.v1", "payment.search.v1");
     }
 
     @ParameterizedTest

@@ -72,7 +72,8 @@ final class WrongValues {
             case "taxRate" ->
                 texts("", "1", "1.00", "-0.1", ".19", "0.", "0,19", "00.19", "0.12345", "19%", "0.19\n", "0.٤");
             case "quantity" -> IntStream.of(0, -1, 10_001, Integer.MIN_VALUE).mapToObj(JSON::numberNode);
-            case "reason", "channel", "template", "kind" ->
+            case "until" -> texts("", "tomorrow", "2026-02-14", "2026-02-14T12:15:00");
+            case "action", "outcome", "reason", "channel", "template", "kind" ->
                 texts("", "NOPE", "0", " " + text, text + "\n", otherCase(text));
             case "items" -> Stream.of(JSON.arrayNode(), repeated(example.get(0), 101));
             case "total", "creditLimit", "unitPrice" -> Stream.empty();

@@ -15,7 +15,10 @@ public final class NotificationService {
                     "user.updated.v1",
                     "user.erased.v1",
                     "order.confirmed.v1",
-                    "order.cancelled.v1"));
+                    "order.cancelled.v1",
+                    "payment.settling.v1",
+                    "payment.refund-succeeded.v1",
+                    "payment.refund-failed.v1"));
 
     private NotificationService() {}
 

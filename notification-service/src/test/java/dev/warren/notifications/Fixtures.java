@@ -4,7 +4,6 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationFailure;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.notifications.domain.Contact;
 import dev.warren.notifications.domain.Notice;
@@ -21,6 +20,7 @@ import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.notifications.domain.Topic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class Fixtures {
     public static final OrderCancelled CANCELLED = cancelled(CancellationReason.PAYMENT_DECLINED);
     public static final ContactHeard REGISTERED = new ContactHeard(ADA, ADDRESS);
     public static final UserErased ERASED = new UserErased(ADA);
-    public static final DeadlinePassed DEADLINE = new DeadlinePassed(ORDER, ADA, Template.ORDER_CONFIRMED);
+    public static final DeadlinePassed DEADLINE = new DeadlinePassed(ORDER, ADA, Topic.ORDER_CONFIRMED);
 
     public static final Notice CONFIRMATION = Notice.of(CONFIRMED, Channel.EMAIL);
     public static final Notice CANCELLATION = Notice.of(CANCELLED, Channel.EMAIL);

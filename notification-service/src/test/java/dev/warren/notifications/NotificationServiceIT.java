@@ -21,6 +21,7 @@ import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.Recipient;
+import dev.warren.notifications.domain.Topic;
 import dev.warren.notifications.storage.RecipientStates;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -60,7 +61,7 @@ class NotificationServiceIT {
             assertThat(mail.subject()).isEqualTo("Your order is confirmed");
             assertThat(mail.text()).contains("Hello Åda,", "EUR 42.50", order.toString());
             assertThat(mail.messageId())
-                    .contains(Notice.id(order, Template.ORDER_CONFIRMED).toString());
+                    .contains(Notice.id(order, Topic.ORDER_CONFIRMED).toString());
         });
     }
 
@@ -144,7 +145,12 @@ class NotificationServiceIT {
     }
 
     private static NotificationEvent sent(OrderId order, UserId user, Template template) {
-        return new NotificationSent(Notice.id(order, template), order, user, Channel.EMAIL, template);
+        return new NotificationSent(
+                Notice.id(order, Topic.of(Topic.Kind.valueOf(template.name()), 0)),
+                order,
+                user,
+                Channel.EMAIL,
+                template);
     }
 
     private void awaitStatus(OrderId order, String status) {

@@ -3,6 +3,7 @@ package dev.warren.orders;
 import com.fasterxml.jackson.databind.Module;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
+import dev.warren.events.Provider;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.requests.Formats;
@@ -14,6 +15,7 @@ import dev.warren.orders.saga.OrderSaga;
 import dev.warren.orders.storage.OrderStates;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Value;
 import jakarta.inject.Singleton;
 
 /** Puts the service on the runtime. */
@@ -29,6 +31,12 @@ final class OrderMessaging {
     @Context
     Requests requests(Messaging messaging, Commands<OrderInput, Order> served) {
         return messaging.asking(new Formats(ContractModule.forEvents()));
+    }
+
+    /** Payment-service's setting. */
+    @Singleton
+    Provider provider(@Value("${payments.provider:simulated}") Provider provider) {
+        return provider;
     }
 
     /** Bodies over HTTP speak of money as events do. */

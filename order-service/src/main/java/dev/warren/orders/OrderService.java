@@ -16,7 +16,13 @@ public final class OrderService {
                             "user.credit-released.v1",
                             "payment.captured.v1",
                             "payment.declined.v1",
-                            "payment.refunded.v1"))
+                            "payment.refunded.v1",
+                            "payment.action-required.v1",
+                            "payment.settling.v1",
+                            "payment.refund-succeeded.v1",
+                            "payment.refund-failed.v1",
+                            "payment.disputed.v1",
+                            "payment.dispute-closed.v1"))
             .readingJournal();
 
     private OrderService() {}

@@ -1,20 +1,31 @@
 package dev.warren.payments;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.edge.problem.Ids;
+import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
+import dev.warren.events.Search;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.requests.Formats;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.storage.PaymentStates;
+import dev.warren.payments.storage.PaymentSummary;
+import dev.warren.payments.storage.Payments;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
+import java.sql.SQLException;
 import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Puts the service on the runtime. */
 @Factory
@@ -22,13 +33,29 @@ final class PaymentMessaging {
 
     @Context
     Commands<PaymentInput, Payment> commands(
-            Messaging messaging, PaymentStates states, PaymentProvider provider, ProviderTerms terms, Clock clock) {
-        return messaging.serve(
+            Messaging messaging,
+            PaymentStates states,
+            PaymentProvider provider,
+            ProviderTerms terms,
+            Payments payments,
+            Clock clock) {
+        var commands = messaging.serve(
                 PaymentService.PARTICIPANT,
                 EventContract.IMPERSONAL,
                 new PaymentDecider(terms),
                 states,
                 new ProviderCalls(provider, clock));
+        messaging.answer(
+                new Formats(ContractModule.forEvents()),
+                List.of(new Answer<>(
+                        EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))));
+        return commands;
+    }
+
+    private static Search.Hits orders(Payments payments, String text) throws SQLException {
+        var found =
+                Ids.isId(text) ? payments.find(UUID.fromString(text), Optional.empty()) : payments.withReference(text);
+        return new Search.Hits(found.map(PaymentSummary::orderId).stream().toList());
     }
 
     /** Bodies over HTTP speak of money as events do. */

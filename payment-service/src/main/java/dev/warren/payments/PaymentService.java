@@ -7,8 +7,11 @@ import java.util.Set;
 /** Captures and refunds money through a payment provider. */
 public final class PaymentService {
 
-    public static final Participant PARTICIPANT =
-            new Participant("payment-service", "payment", Set.of("order.payment-requested.v1", "order.cancelled.v1"));
+    public static final Participant PARTICIPANT = new Participant(
+            "payment-service",
+            "payment",
+            Set.of("order.payment-requested.v1", "order.cancelled.v1"),
+            Set.of("payment.search.v1"));
 
     private PaymentService() {}
 

@@ -2,19 +2,20 @@ package dev.warren.payments;
 
 import dev.warren.messaging.Effects;
 import dev.warren.payments.domain.PaymentInput;
-import dev.warren.payments.domain.PaymentInput.CaptureDeclined;
-import dev.warren.payments.domain.PaymentInput.CaptureSucceeded;
+import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
-import dev.warren.payments.domain.PaymentInput.RefundRefused;
-import dev.warren.payments.domain.PaymentInput.RefundSucceeded;
+import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundUnknown;
 import dev.warren.payments.domain.ProviderCall;
+import dev.warren.payments.domain.ProviderCall.Cancel;
 import dev.warren.payments.domain.ProviderCall.Capture;
-import dev.warren.payments.domain.ProviderCall.Refund;
+import dev.warren.payments.domain.ProviderCall.GiveBack;
+import dev.warren.payments.domain.ProviderCall.Look;
+import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,15 +38,22 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
         try {
             refuseForgotten(call);
             return switch (call) {
-                case Capture capture -> capture(capture);
-                case Refund refund -> refund(refund);
+                case Capture it ->
+                    new CaptureAnswered(it.orderId(), it.charge().attempt(), provider.capture(it.charge()));
+                case Cancel it -> new CaptureAnswered(it.orderId(), it.attempt(), provider.cancel(it.reference()));
+                case GiveBack it ->
+                    new RefundAnswered(
+                            it.orderId(), Returns.of(provider.refund(it.key(), it.captureReference(), it.amount())));
+                case Look it -> new RefundAnswered(it.orderId(), provider.look(it.captureReference()));
             };
         } catch (OutcomeUnknownException e) {
-            log.warn("{}: outcome unknown, to be asked again: {}", call.key(), e.getMessage());
-            return switch (call) {
-                case Capture capture -> new CaptureUnknown(call.orderId());
-                case Refund refund -> new RefundUnknown(call.orderId());
-            };
+            boolean isCapture = call instanceof Capture || call instanceof Cancel;
+            log.warn(
+                    "{}-{}: outcome unknown, to be asked again: {}",
+                    isCapture ? "capture" : "refund",
+                    call.orderId(),
+                    e.getMessage());
+            return isCapture ? new CaptureUnknown(call.orderId()) : new RefundUnknown(call.orderId());
         }
     }
 
@@ -57,10 +65,10 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
     @Override
     public String outcome(PaymentInput result) {
         return switch (result) {
-            case CaptureSucceeded it -> "captured";
-            case CaptureDeclined it -> "declined";
-            case RefundSucceeded it -> "refunded";
-            case RefundRefused it -> "refused";
+            case CaptureAnswered it when it.answer() instanceof CaptureAnswer.Taken -> "captured";
+            case CaptureAnswered it when it.answer() instanceof CaptureAnswer.Refused -> "declined";
+            case RefundAnswered it when it.news().has(RefundStatus.FAILED) -> "refused";
+            case RefundAnswered it when it.news().has(RefundStatus.SUCCEEDED) -> "refunded";
             default -> Effects.super.outcome(result);
         };
     }
@@ -68,27 +76,6 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
     @Override
     public boolean isOutage(PaymentInput result) {
         return result instanceof CaptureUnknown || result instanceof RefundUnknown;
-    }
-
-    private PaymentInput capture(Capture call) {
-        return switch (provider.capture(call.key(), call.amount(), call.method())) {
-            case CaptureAnswer.Captured it -> new CaptureSucceeded(call.orderId(), it.reference());
-            case CaptureAnswer.Declined it -> new CaptureDeclined(call.orderId());
-        };
-    }
-
-    private PaymentInput refund(Refund call) {
-        return switch (provider.refund(call.key(), call.captureReference())) {
-            case RefundAnswer.Refunded it -> new RefundSucceeded(call.orderId(), it.reference());
-            case RefundAnswer.Refused it -> {
-                log.error(
-                        "{}: the provider refuses to give back {}: {}",
-                        call.key(),
-                        call.captureReference(),
-                        it.reason());
-                yield new RefundRefused(call.orderId());
-            }
-        };
     }
 
     /** A call can wait for its turn while the machine sleeps. */

@@ -2,24 +2,35 @@ package dev.warren.payments;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.UserId;
+import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Declined;
-import dev.warren.payments.domain.Payment.RefundFailed;
-import dev.warren.payments.domain.Payment.Refunded;
-import dev.warren.payments.domain.Payment.Refunding;
 import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
+import dev.warren.payments.domain.PaymentDecider;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
+import dev.warren.payments.domain.PaymentInput.RefundAnswered;
+import dev.warren.payments.domain.ProviderCall;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.joda.money.Money;
 
 /** One order and what can have become of its payment. */
@@ -32,7 +43,9 @@ public final class Fixtures {
             Duration.ofSeconds(4),
             Duration.ofMillis(200),
             Duration.ofSeconds(30),
-            Duration.ofHours(23));
+            Duration.ofHours(23),
+            Duration.ofMinutes(15),
+            Duration.ofDays(21));
 
     public static final OrderId ORDER = OrderId.parse("019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071");
     public static final UserId USER = UserId.parse("019a0b1c-0000-7000-8000-000000000001");
@@ -69,19 +82,51 @@ public final class Fixtures {
     }
 
     public static Declined aDeclinedPayment() {
-        return new Declined(aBill(), PaymentRefusal.DECLINED_BY_PROVIDER, Answer.first(START));
+        return new Declined(aBill(), null, PaymentRefusal.DECLINED_BY_PROVIDER, Answer.first(START));
     }
 
-    public static Refunding aPaymentBeingRefunded() {
-        return new Refunding(aCapturedPayment(), Asking.first(START, TERMS));
+    public static Captured aPaymentBeingRefunded() {
+        return (Captured) after(aCapturedPayment(), CANCELLED);
     }
 
-    public static Refunded aRefundedPayment() {
-        return aPaymentBeingRefunded().refunded("refund-reference", START);
+    public static Payment aRefundedPayment() {
+        return after(aPaymentBeingRefunded(), refund(RefundStatus.SUCCEEDED));
     }
 
-    public static RefundFailed aPaymentThatCouldNotBeRefunded() {
-        return new RefundFailed(aCapturedPayment(), START);
+    public static Payment aPaymentThatCouldNotBeRefunded() {
+        return after(aPaymentBeingRefunded(), refund(RefundStatus.FAILED));
+    }
+
+    public static Payment aPaymentWaitingFor(CaptureAnswer.Stage stage) {
+        return after(
+                aPaymentBeingCaptured(),
+                capture(new CaptureAnswer.Opened("capture-reference")),
+                capture(new CaptureAnswer.Waiting(stage)));
+    }
+
+    public static Payment aDisputedPayment() {
+        return after(aCapturedPayment(), dispute(null));
+    }
+
+    public static PaymentInput capture(CaptureAnswer answer) {
+        return new CaptureAnswered(ORDER, 1, answer);
+    }
+
+    /** Of the cancellation. */
+    public static PaymentInput refund(RefundStatus status) {
+        return new RefundAnswered(ORDER, Returns.of(new Refund("refund-" + ORDER, TOTAL, status, "refund-reference")));
+    }
+
+    public static PaymentInput dispute(PaymentStep.Outcome outcome) {
+        return new RefundAnswered(
+                ORDER, new Returns(List.of(), List.of(new Dispute("dispute-reference", TOTAL, LATER, outcome))));
+    }
+
+    public static Payment after(Payment state, PaymentInput... inputs) {
+        for (var input : inputs) {
+            state = ((Decided<Payment, ProviderCall>) new PaymentDecider(TERMS).decide(state, input, START)).state();
+        }
+        return state;
     }
 
     public static Unresolved aCaptureThatNobodyAnswered() {

@@ -1,14 +1,18 @@
 package dev.warren.payments;
 
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.joda.money.Money;
 
@@ -53,23 +57,38 @@ public final class ForgetfulProvider implements PaymentProvider {
     }
 
     @Override
-    public CaptureAnswer capture(String key, Money amount, String method) {
-        return (CaptureAnswer) call(key, () -> {
+    public CaptureAnswer capture(Charge charge) {
+        return (CaptureAnswer) call(charge.key(), () -> {
             if (declines) {
-                return new CaptureAnswer.Declined();
+                return new CaptureAnswer.Refused();
             }
-            return new CaptureAnswer.Captured("capture-" + ++captures);
+            return new CaptureAnswer.Taken("capture-" + ++captures);
         });
     }
 
     @Override
-    public RefundAnswer refund(String key, String captureReference) {
-        return (RefundAnswer) call(key, () -> {
+    public Refund refund(String key, String captureReference, Money amount) {
+        return (Refund) call(key, () -> {
             if (refusesRefunds) {
-                return new RefundAnswer.Refused("the account is closed");
+                return new Refund(key, amount, RefundStatus.FAILED, null);
             }
-            return new RefundAnswer.Refunded("refund-" + ++refunds);
+            return new Refund(key, amount, RefundStatus.SUCCEEDED, "refund-" + ++refunds);
         });
+    }
+
+    @Override
+    public CaptureAnswer cancel(String reference) {
+        throw new AssertionError("nothing was opened");
+    }
+
+    @Override
+    public Optional<String> authentication(String reference) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Returns look(String captureReference) {
+        throw new AssertionError("nothing is pending");
     }
 
     private Object call(String key, Supplier<Object> work) {

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.events.OrderId;
 import dev.warren.local.RunningService;
 import dev.warren.messaging.Messaging;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Returns;
 import dev.warren.payments.provider.simulated.SimulatedProvider;
 import io.micronaut.context.annotation.Primary;
 import io.micronaut.context.annotation.Requires;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,15 +60,30 @@ class ProviderAwayIT {
         }
 
         @Override
-        public CaptureAnswer capture(String key, Money amount, String method) {
-            failIfAway(key);
-            return provider.capture(key, amount, method);
+        public CaptureAnswer capture(Charge charge) {
+            failIfAway(charge.key());
+            return provider.capture(charge);
         }
 
         @Override
-        public RefundAnswer refund(String key, String captureReference) {
+        public CaptureAnswer cancel(String reference) {
+            return provider.cancel(reference);
+        }
+
+        @Override
+        public Optional<String> authentication(String reference) {
+            return provider.authentication(reference);
+        }
+
+        @Override
+        public Refund refund(String key, String captureReference, Money amount) {
             failIfAway(key);
-            return provider.refund(key, captureReference);
+            return provider.refund(key, captureReference, amount);
+        }
+
+        @Override
+        public Returns look(String captureReference) {
+            return provider.look(captureReference);
         }
 
         private void failIfAway(String key) {

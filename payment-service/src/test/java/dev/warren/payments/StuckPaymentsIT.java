@@ -11,7 +11,6 @@ import dev.warren.messaging.States.Change;
 import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment;
-import dev.warren.payments.domain.Payment.RefundFailed;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.storage.PaymentStates;
 import dev.warren.payments.storage.Payments;
@@ -48,8 +47,8 @@ class StuckPaymentsIT {
         try (var database = new MigratedDatabase();
                 var connection = database.getConnection()) {
             var stuckPayments = new StuckPayments(new Payments(database), meters);
-            var refundFailed = new RefundFailed(captured(1), Fixtures.LATER);
-            var unresolved = new Unresolved(new Payment.Refunding(captured(2), anAsking()), Fixtures.LATER);
+            var refundFailed = (Payment.Billed) Fixtures.aPaymentThatCouldNotBeRefunded();
+            var unresolved = new Unresolved(captured(2).asking(anAsking()), Fixtures.LATER);
             new PaymentStates()
                     .save(
                             connection,

@@ -1,24 +1,23 @@
 package dev.warren.users;
 
 import dev.warren.events.Catalogue;
-import dev.warren.events.RequestType;
+import dev.warren.events.EventContract;
+import dev.warren.events.Search;
 import dev.warren.events.UserLookup;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Handler;
-import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.users.domain.User;
 import dev.warren.users.storage.Users;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Tells other services who a user is. Reads without a lock: the answer is as old as its way back anyhow. */
 @Singleton
 final class LookingUp implements Handler<UserLookup, UserLookup.Found> {
-
-    private static final RequestType<UserLookup, UserLookup.Found> TYPE = Catalogue.USER_LOOKUP;
 
     private final Users users;
 
@@ -26,8 +25,12 @@ final class LookingUp implements Handler<UserLookup, UserLookup.Found> {
         this.users = users;
     }
 
-    Answer<UserLookup, UserLookup.Found> asAnswer() {
-        return new Answer<>(new Request<>(TYPE.name(), TYPE.question(), TYPE.answer()), this);
+    List<Answer<?, ?>> answers() {
+        return List.of(
+                new Answer<>(EventContract.request(Catalogue.USER_LOOKUP), this),
+                new Answer<>(
+                        EventContract.request(Catalogue.USER_SEARCH),
+                        it -> new Search.Hits(users.search(it.text(), Search.MOST_HITS + 1))));
     }
 
     @Override

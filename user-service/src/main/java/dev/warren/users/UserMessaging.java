@@ -13,7 +13,6 @@ import dev.warren.users.storage.AccountStates;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
-import java.util.List;
 
 /** Puts the service on the runtime. */
 @Factory
@@ -22,7 +21,7 @@ final class UserMessaging {
     @Context
     Commands<UserInput, Account> commands(Messaging messaging, AccountStates states, LookingUp lookingUp) {
         var commands = messaging.serve(UserService.PARTICIPANT, EventContract.PERSONAL, new CreditDecider(), states);
-        messaging.answer(new Formats(ContractModule.forEvents()), List.of(lookingUp.asAnswer()));
+        messaging.answer(new Formats(ContractModule.forEvents()), lookingUp.answers());
         return commands;
     }
 

@@ -11,7 +11,7 @@ public final class UserService {
             "user-service",
             "user",
             Set.of("order.placed.v1", "order.placed.v2", "order.cancelled.v1"),
-            Set.of("user.lookup.v1"));
+            Set.of("user.lookup.v1", "user.search.v1"));
 
     private UserService() {}
 

@@ -39,6 +39,7 @@ public final class AccessMatrix {
     private final Owners owners;
     private final List<Operation> operations = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private final Set<String> forSupport = new HashSet<>();
     private int asked;
 
     /** Begins with what every edge has. */
@@ -58,6 +59,7 @@ public final class AccessMatrix {
                 "GET /services/{name}",
                 "GET /traces/{traceId}",
                 "GET /dead-letters",
+                "GET /dead-letters/forecast",
                 "GET /dead-letters/{id}",
                 "PUT /dead-letters/{id}",
                 "DELETE /dead-letters/{id}",
@@ -82,6 +84,12 @@ public final class AccessMatrix {
             allowed(it, "a customer", owner());
             allowed(it, "an operator", TestTokens.operator());
         }));
+        return this;
+    }
+
+    /** Support may do the operation before, too, for everybody. All others are refused to it. */
+    public AccessMatrix andSupport() {
+        forSupport.add(operations.getLast().route());
         return this;
     }
 
@@ -180,6 +188,11 @@ public final class AccessMatrix {
                 continue;
             }
             nobody(operation);
+            if (operation.isOpen() || forSupport.contains(operation.route())) {
+                allowed(operation, "support", TestTokens.support());
+            } else {
+                expect(403, operation, owners.thing(), "support", TestTokens.support());
+            }
             operation.check().accept(operation);
         }
         hurried();

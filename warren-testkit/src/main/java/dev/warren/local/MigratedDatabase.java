@@ -3,6 +3,7 @@ package dev.warren.local;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -25,6 +26,8 @@ public final class MigratedDatabase extends HikariDataSource implements BeforeEa
 
     public MigratedDatabase() {
         Flyway.configure()
+                // An index that is made concurrently would wait for ever for the transaction that holds the lock.
+                .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                 .dataSource(database.jdbcUrl(), database.owner(), database.password())
                 .locations("classpath:db/migration")
                 .load()

@@ -59,7 +59,7 @@ public final class PrivateFile {
      *
      * @throws LocalException with that code if it cannot be read
      */
-    static <T> Optional<T> readJson(Path file, Class<T> type, String code) {
+    public static <T> Optional<T> readJson(Path file, Class<T> type, String code) {
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
         } catch (IOException e) {

@@ -36,6 +36,11 @@ public final class TestTokens {
         return signed(HS256, SECRET, claims("warren", "warren", name, "operator", 600));
     }
 
+    /** Who is a customer as well, which must gain them nothing. */
+    public static String support() {
+        return signed(HS256, SECRET, claims("warren", "warren", "support", "customer\",\"warren-support", 600));
+    }
+
     /** By what is wrong with them: of an operator, so that whoever lets one in lets it do anything. */
     static Map<String, String> bad() {
         var bad = new LinkedHashMap<String, String>();

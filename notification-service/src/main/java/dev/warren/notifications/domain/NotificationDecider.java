@@ -3,7 +3,7 @@ package dev.warren.notifications.domain;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.Template;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
@@ -11,11 +11,11 @@ import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
+import dev.warren.notifications.domain.NotificationInput.AboutMail;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
-import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
-import dev.warren.notifications.domain.NotificationInput.MailResult;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
+import dev.warren.notifications.domain.NotificationInput.PaymentNews;
 import dev.warren.notifications.domain.NotificationInput.UserErased;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,11 +42,18 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case UserEvent.UserErased it -> new UserErased(it.userId());
             case OrderEvent.OrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total(), it.reason());
+            case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence);
+            case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
+            case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);
             default ->
                 throw new IllegalArgumentException("notification-service does not hear "
                         + event.getClass().getSimpleName()
-                        + ": it hears UserRegistered, UserUpdated, UserErased, OrderConfirmed and OrderCancelled");
+                        + ": it hears of users, of the ends of orders, of debits and of refunds");
         };
+    }
+
+    private static NotificationInput news(PaymentStep it, Topic.Kind kind, long sequence) {
+        return new PaymentNews(it.orderId(), it.userId(), new Topic(kind, sequence, 0), it.amount());
     }
 
     @Override
@@ -62,11 +69,9 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                 tellWaiting(recipient.with(recipient.contact().hear(news.contact())), news, now);
             case UserErased news -> tellWaiting(recipient.with(new Contact.Erased()), news, now);
             case OrderConfirmed order ->
-                tell(recipient, List.of(Notice.id(order.orderId(), Template.ORDER_CONFIRMED)), order, now);
+                tell(recipient, List.of(Notice.id(order.orderId(), Topic.ORDER_CONFIRMED)), order, now);
             case OrderCancelled order -> tell(recipient, touchedBy(order, recipient), order, now);
-            case MailResult result ->
-                tell(recipient, List.of(Notice.id(result.orderId(), result.template())), result, now);
-            case DeadlinePassed due -> tell(recipient, List.of(Notice.id(due.orderId(), due.template())), due, now);
+            case AboutMail mail -> tell(recipient, List.of(Notice.id(mail.orderId(), mail.topic())), mail, now);
         };
     }
 
@@ -77,8 +82,8 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
 
     /** The cancellation itself, and then the confirmation that it overtakes, if there is one. */
     private static List<NotificationId> touchedBy(OrderCancelled order, Recipient recipient) {
-        var cancellation = Notice.id(order.orderId(), Template.ORDER_CANCELLED);
-        var confirmation = Notice.id(order.orderId(), Template.ORDER_CONFIRMED);
+        var cancellation = Notice.id(order.orderId(), Topic.ORDER_CANCELLED);
+        var confirmation = Notice.id(order.orderId(), Topic.ORDER_CONFIRMED);
         return recipient.notifications().containsKey(confirmation)
                 ? List.of(cancellation, confirmation)
                 : List.of(cancellation);

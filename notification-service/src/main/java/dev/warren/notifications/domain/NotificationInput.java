@@ -1,9 +1,10 @@
 package dev.warren.notifications.domain;
 
 import dev.warren.events.CancellationReason;
+import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
+import java.util.stream.Stream;
 import org.joda.money.Money;
 
 /** Everything that can happen to a recipient and their notifications. */
@@ -21,7 +22,30 @@ public sealed interface NotificationInput {
     /** About one order. */
     sealed interface AboutOrder extends NotificationInput {
         OrderId orderId();
+
+        /** The notifications that a decision about it looks at. */
+        default Stream<NotificationId> touches() {
+            var own = this instanceof AboutMail it
+                    ? Stream.of(it.topic(), it.topic().copy(0))
+                    : Stream.<Topic>empty();
+            return Stream.concat(Stream.of(Topic.ORDER_CONFIRMED, Topic.ORDER_CANCELLED), own)
+                    .distinct()
+                    .map(it -> Notice.id(orderId(), it));
+        }
     }
+
+    /** About one notification. */
+    sealed interface AboutMail extends AboutOrder {
+        Topic topic();
+    }
+
+    /** A further mail is wanted. */
+    sealed interface Further extends AboutMail {}
+
+    record PaymentNews(OrderId orderId, UserId userId, Topic topic, Money amount) implements Further {}
+
+    /** @param topic of the copy */
+    record SendAgain(OrderId orderId, UserId userId, Topic topic) implements Further {}
 
     /** What order-service says. It repeats what the order costs, which never changes. */
     sealed interface OrderNews extends AboutOrder {
@@ -34,25 +58,23 @@ public sealed interface NotificationInput {
             implements OrderNews {}
 
     /** It is time to try again, or to give up. */
-    record DeadlinePassed(OrderId orderId, UserId userId, Template template) implements AboutOrder {}
+    record DeadlinePassed(OrderId orderId, UserId userId, Topic topic) implements AboutMail {}
 
     /** What came of a {@link SendMail}. */
-    sealed interface MailResult extends AboutOrder {
-        Template template();
-    }
+    sealed interface MailResult extends AboutMail {}
 
-    record MailAccepted(OrderId orderId, UserId userId, Template template) implements MailResult {}
+    record MailAccepted(OrderId orderId, UserId userId, Topic topic) implements MailResult {}
 
     /** The mail server will not take it, however often it is asked. */
-    record MailRefused(OrderId orderId, UserId userId, Template template) implements MailResult {}
+    record MailRefused(OrderId orderId, UserId userId, Topic topic) implements MailResult {}
 
     /**
      * The mail server does not take this mail for the time being: it may in minutes, or in days.
      *
      * @param blamesSender whether it objects to who sends rather than to the mail: if it does so to most mails, it is as good as down
      */
-    record MailPutOff(OrderId orderId, UserId userId, Template template, boolean blamesSender) implements MailResult {}
+    record MailPutOff(OrderId orderId, UserId userId, Topic topic, boolean blamesSender) implements MailResult {}
 
     /** No answer, or one that has nothing to do with this mail. */
-    record MailUnknown(OrderId orderId, UserId userId, Template template) implements MailResult {}
+    record MailUnknown(OrderId orderId, UserId userId, Topic topic) implements MailResult {}
 }

@@ -8,6 +8,7 @@ import static dev.warren.messaging.Decision.ignore;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
+import dev.warren.events.NotificationEvent;
 import dev.warren.events.NotificationEvent.NotificationFailed;
 import dev.warren.events.NotificationEvent.NotificationSent;
 import dev.warren.events.NotificationFailure;
@@ -20,6 +21,7 @@ import dev.warren.notifications.domain.Notification.Sent;
 import dev.warren.notifications.domain.Notification.Skipped;
 import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
+import dev.warren.notifications.domain.NotificationInput.Further;
 import dev.warren.notifications.domain.NotificationInput.MailAccepted;
 import dev.warren.notifications.domain.NotificationInput.MailPutOff;
 import dev.warren.notifications.domain.NotificationInput.MailRefused;
@@ -28,9 +30,12 @@ import dev.warren.notifications.domain.NotificationInput.MailUnknown;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.OrderNews;
+import dev.warren.notifications.domain.NotificationInput.PaymentNews;
+import dev.warren.notifications.domain.NotificationInput.SendAgain;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +74,8 @@ final class NotificationTable {
                 switch (input) {
                     case OrderConfirmed order -> confirm(order, recipient, now);
                     case OrderCancelled order -> cancel(order, recipient, now);
+                    case PaymentNews news -> tellUnlessOver(Notice.of(news, channel), recipient, now);
+                    case SendAgain wish -> sendAgain(wish, recipient, now);
                     case UserNews news -> ignore();
                     case MailResult result -> impossible(result, "there is no such notification");
                     case DeadlinePassed late -> ignore();
@@ -76,6 +83,7 @@ final class NotificationTable {
             case WaitingForAddress it ->
                 switch (input) {
                     case OrderConfirmed again -> ignore();
+                    case Further again -> ignore();
                     case OrderCancelled order -> isOvertaken(it, recipient) ? skip(it, now) : ignore();
                     case UserNews news -> tell(it.notice(), recipient, now);
                     case MailResult result -> impossible(result, "there was no address to send anything to");
@@ -84,6 +92,7 @@ final class NotificationTable {
             case Sending it ->
                 switch (input) {
                     case OrderConfirmed again -> ignore();
+                    case Further again -> ignore();
                     // What is under way cannot be called back, but it is not tried again: see askAgain.
                     case OrderCancelled order -> ignore();
                     case UserNews news -> ignore();
@@ -98,6 +107,7 @@ final class NotificationTable {
             case Skipped it ->
                 switch (input) {
                     case OrderConfirmed again -> ignore();
+                    case Further again -> ignore();
                     case OrderCancelled order -> ignore();
                     case UserNews news -> ignore();
                     // It was under way when the cancellation came, and the mail is out.
@@ -113,6 +123,25 @@ final class NotificationTable {
         return recipient.knowsOfCancellation(order.orderId())
                 ? become(new Skipped(notice, now))
                 : tell(notice, recipient, now);
+    }
+
+    /** That a debit takes days is no news once the order has ended. */
+    private Decision<Notification, SendMail> tellUnlessOver(Notice notice, Recipient recipient, Instant now) {
+        boolean hasEnded = recipient.knowsOfCancellation(notice.orderId())
+                || recipient.notification(notice.orderId(), Topic.ORDER_CONFIRMED) != null;
+        return hasEnded && notice.topic().kind() == Topic.Kind.PAYMENT_SETTLING
+                ? become(new Skipped(notice, now))
+                : tell(notice, recipient, now);
+    }
+
+    private Decision<Notification, SendMail> sendAgain(SendAgain wish, Recipient recipient, Instant now) {
+        var first = recipient.notification(wish.orderId(), wish.topic().copy(0));
+        if (first == null || !(first instanceof Sent || first instanceof Failed) || isOvertaken(first, recipient)) {
+            return Decision.contradiction("the mail is not sent again: it is still on its way, or holds no more");
+        }
+        return recipient.contact() instanceof Contact.Known
+                ? tellUnlessOver(first.notice().again(wish.topic()), recipient, now)
+                : Decision.contradiction("the mail is not sent again: user %s has no address".formatted(wish.userId()));
     }
 
     /** user-service does not know an unknown user: to wait for their address would be in vain. */
@@ -158,7 +187,7 @@ final class NotificationTable {
     }
 
     private static boolean isOvertaken(Notification it, Recipient recipient) {
-        return it.notice().template() == Template.ORDER_CONFIRMED
+        return it.notice().topic().kind() == Topic.Kind.ORDER_CONFIRMED
                 && recipient.knowsOfCancellation(it.notice().orderId());
     }
 
@@ -167,13 +196,23 @@ final class NotificationTable {
     }
 
     private static Decision<Notification, SendMail> sent(Notice it, Instant now) {
-        var event = new NotificationSent(it.id(), it.orderId(), it.userId(), it.channel(), it.template());
-        return become(new Sent(it, now)).say(event, 1, now);
+        return end(
+                new Sent(it, now),
+                template -> new NotificationSent(it.id(), it.orderId(), it.userId(), it.channel(), template));
     }
 
     private static Decision<Notification, SendMail> fail(Notice it, NotificationFailure reason, Instant now) {
-        var event = new NotificationFailed(it.id(), it.orderId(), it.userId(), it.channel(), it.template(), reason);
-        return become(new Failed(it, reason, now)).say(event, 1, now);
+        return end(
+                new Failed(it, reason, now),
+                template -> new NotificationFailed(it.id(), it.orderId(), it.userId(), it.channel(), template, reason));
+    }
+
+    private static Decision<Notification, SendMail> end(Notification it, Function<Template, NotificationEvent> event) {
+        return it.notice()
+                .topic()
+                .published()
+                .map(template -> become(it).say(event.apply(template), 1, it.since()))
+                .orElse(become(it));
     }
 
     private static Decision<Notification, SendMail> skip(Notification it, Instant now) {
@@ -186,6 +225,6 @@ final class NotificationTable {
 
     private static Decision<Notification, SendMail> impossible(MailResult result, String because) {
         return Decision.contradiction("%s for the %s mail of order %s cannot be: %s"
-                .formatted(result.getClass().getSimpleName(), result.template(), result.orderId(), because));
+                .formatted(result.getClass().getSimpleName(), result.topic(), result.orderId(), because));
     }
 }

@@ -2,7 +2,6 @@ package dev.warren.notifications.domain;
 
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import java.util.Collections;
@@ -36,12 +35,12 @@ public record Recipient(UserId userId, Contact contact, Map<NotificationId, Noti
 
     /** @return null if there is none */
     @Nullable
-    Notification notification(OrderId order, Template template) {
-        return notifications.get(Notice.id(order, template));
+    Notification notification(OrderId order, Topic topic) {
+        return notifications.get(Notice.id(order, topic));
     }
 
     boolean knowsOfCancellation(OrderId order) {
-        return notification(order, Template.ORDER_CANCELLED) != null;
+        return notification(order, Topic.ORDER_CANCELLED) != null;
     }
 
     List<WaitingForAddress> waiting() {

@@ -26,25 +26,25 @@ public record SendMail(Notice notice, String name, String email, Instant since) 
     }
 
     public MailAccepted accepted() {
-        return new MailAccepted(notice.orderId(), notice.userId(), notice.template());
+        return new MailAccepted(notice.orderId(), notice.userId(), notice.topic());
     }
 
     public MailRefused refused() {
-        return new MailRefused(notice.orderId(), notice.userId(), notice.template());
+        return new MailRefused(notice.orderId(), notice.userId(), notice.topic());
     }
 
     /** @param blamesSender as in {@link MailPutOff} */
     public MailPutOff putOff(boolean blamesSender) {
-        return new MailPutOff(notice.orderId(), notice.userId(), notice.template(), blamesSender);
+        return new MailPutOff(notice.orderId(), notice.userId(), notice.topic(), blamesSender);
     }
 
     public MailUnknown unknown() {
-        return new MailUnknown(notice.orderId(), notice.userId(), notice.template());
+        return new MailUnknown(notice.orderId(), notice.userId(), notice.topic());
     }
 
     /** It was not tried, and is to be looked at again if nobody else has sent it when its deadline passes. */
     public DeadlinePassed leftAlone() {
-        return new DeadlinePassed(notice.orderId(), notice.userId(), notice.template());
+        return new DeadlinePassed(notice.orderId(), notice.userId(), notice.topic());
     }
 
     /** Whether another instance may have been asked for it meanwhile, because it waited for its turn or is tried again. */

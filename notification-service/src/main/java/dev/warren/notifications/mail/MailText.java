@@ -3,8 +3,9 @@ package dev.warren.notifications.mail;
 import static java.util.stream.Collectors.toMap;
 
 import dev.warren.events.CancellationReason;
-import dev.warren.events.Template;
+import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.notifications.domain.Topic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,17 +18,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The words of one mail. */
-record MailText(String subject, String plain, String html) {
+public record MailText(String subject, String plain, String html) {
 
     private static final Set<String> KNOWN = Set.of("name", "order", "total", "reason");
 
     /** Read when the service starts, so that a broken one is found then. */
     private static final List<Templates> TEMPLATES =
-            Arrays.stream(Template.values()).map(Templates::of).toList();
+            Arrays.stream(Topic.Kind.values()).map(Templates::of).toList();
 
     private record Templates(TextTemplate subject, TextTemplate plain, TextTemplate html) {
 
-        static Templates of(Template template) {
+        static Templates of(Topic.Kind template) {
             return new Templates(read(template + ".subject.txt"), read(template + ".txt"), read(template + ".html"));
         }
 
@@ -37,13 +38,20 @@ record MailText(String subject, String plain, String html) {
     }
 
     static MailText of(SendMail mail) {
-        var notice = mail.notice();
+        return of(mail.notice(), mail.name());
+    }
+
+    public static MailText of(Notice notice, String name) {
         var values = Map.of(
-                "name", mail.name(),
-                "order", notice.orderId().toString(),
-                "total", notice.total().toString(),
-                "reason", notice.reason() == null ? "" : inWords(notice.reason()));
-        var templates = TEMPLATES.get(notice.template().ordinal());
+                "name",
+                name,
+                "order",
+                notice.orderId().toString(),
+                "total",
+                notice.total().toString(),
+                "reason",
+                notice.reason() == null ? "" : inWords(notice.reason()));
+        var templates = TEMPLATES.get(notice.topic().kind().ordinal());
         var escaped = values.entrySet().stream().collect(toMap(Map.Entry::getKey, value -> escape(value.getValue())));
         return new MailText(
                 templates.subject().fill(values).strip(),

@@ -8,7 +8,6 @@ import dev.warren.events.Channel;
 import dev.warren.events.NotificationFailure;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -21,6 +20,7 @@ import dev.warren.notifications.domain.Notification.Sent;
 import dev.warren.notifications.domain.Notification.Skipped;
 import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import dev.warren.notifications.domain.NotificationStatus;
+import dev.warren.notifications.domain.Topic;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -39,7 +39,8 @@ final class NotificationRows {
                     fixed("notification_id", "uuid", it -> it.id().value()),
                     fixed("order_id", "uuid", it -> it.notice().orderId().value()),
                     fixed("user_id", "uuid", it -> it.notice().userId().value()),
-                    fixed("template", "text", it -> it.notice().template().name()),
+                    fixed("template", "text", it -> it.notice().topic().kind().name()),
+                    fixed("serial", "bigint", it -> it.notice().topic().serial()),
                     fixed("channel", "text", it -> it.notice().channel().name()),
                     fixed("total_minor", "bigint", it -> it.notice().total().getAmountMinorLong()),
                     fixed(
@@ -102,13 +103,17 @@ final class NotificationRows {
         };
     }
 
+    static Topic topic(Row row) throws SQLException {
+        return Topic.of(row.constant(Topic.Kind.class, "template"), row.number("serial"));
+    }
+
     private static Notice notice(Row row) throws SQLException {
         String reason = row.text("cancellation_reason");
         return new Notice(
                 new NotificationId(row.id("notification_id")),
                 new OrderId(row.id("order_id")),
                 new UserId(row.id("user_id")),
-                Template.valueOf(row.text("template")),
+                topic(row),
                 Channel.valueOf(row.text("channel")),
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor")),
                 reason == null ? null : CancellationReason.valueOf(reason));

@@ -2,11 +2,13 @@ package dev.warren.notifications.storage;
 
 import dev.warren.events.Channel;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
+import dev.warren.events.UserId;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.NotificationStatus;
+import dev.warren.notifications.domain.Topic;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ public final class Notifications {
             select notification_id, order_id, user_id, channel, template, status, failure, updated_at
             from notifications where notification_id < ?""";
 
+    private static final String OF_ORDER = "notification_id between ? and ? and order_id = ?";
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
@@ -48,15 +51,44 @@ public final class Notifications {
             parameters.add(owner);
         });
         which.order().ifPresent(order -> {
-            sql.append(" and notification_id = any(?)");
-            parameters.add(Sql.array(
-                    "uuid",
-                    List.of(Template.values()),
-                    it -> Notice.id(order, it).value()));
+            sql.append(" and " + OF_ORDER);
+            parameters.addAll(range(order));
         });
         parameters.add(limit);
         return Sql.select(
                 database, sql + " order by notification_id desc limit ?", Notifications::summary, parameters.toArray());
+    }
+
+    /** The ids of an order's notifications begin alike. */
+    private static List<UUID> range(OrderId order) {
+        long beginning = Notice.id(order, Topic.ORDER_CONFIRMED).value().getMostSignificantBits();
+        return List.of(new UUID(beginning, 0), new UUID(beginning, -1), order.value());
+    }
+
+    public Optional<Notice> find(UUID id) throws SQLException {
+        return NotificationRows.TABLE.select(database, "notification_id = ?", id).stream()
+                .map(Notification::notice)
+                .findFirst();
+    }
+
+    /** How many there are of this mail, the first one included. */
+    public int copies(Notice notice) throws SQLException {
+        return (int) NotificationRows.TABLE
+                .select(database, OF_ORDER, range(notice.orderId()).toArray())
+                .stream()
+                .filter(it -> it.notice().topic().copy(0).equals(notice.topic().copy(0)))
+                .count();
+    }
+
+    /** Empty if the user is unknown or erased. */
+    public Optional<String> name(UserId user) throws SQLException {
+        return Sql.select(
+                        database,
+                        "select name from recipients where user_id = ? and name is not null",
+                        row -> row.text("name"),
+                        user.value())
+                .stream()
+                .findFirst();
     }
 
     private static NotificationSummary summary(Row row) throws SQLException {
@@ -67,7 +99,7 @@ public final class Notifications {
                 row.id("order_id"),
                 row.id("user_id"),
                 Channel.valueOf(row.text("channel")),
-                Template.valueOf(row.text("template")),
+                row.constant(Topic.Kind.class, "template").toString(),
                 status,
                 row.text("failure"),
                 status == NotificationStatus.SENT ? updatedAt : null,

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Row;
@@ -33,7 +32,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -55,7 +53,7 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
 
     /** By status, not {@code deadline is not null}: the planner knows how few are open, so a look at nothing costs nothing. */
     private static final String DUE = """
-            select order_id, user_id, template from notifications
+            select order_id, user_id, template, serial from notifications
             where status in ('WAITING_FOR_ADDRESS', 'SENDING') and deadline <= ? order by deadline limit ?""";
 
     private static final String POSTPONE = """
@@ -86,7 +84,7 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
             users.add(input.userId().value());
             switch (input) {
                 case UserNews user -> news.add(user.userId());
-                case AboutOrder order -> notifications.addAll(ofOrder(order.orderId()));
+                case AboutOrder order -> order.touches().forEach(notifications::add);
             }
         }
         var recipients = RECIPIENTS.lock(transaction, users).stream().collect(toMap(Recipient::userId, it -> it));
@@ -97,10 +95,6 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
                 .forEach((user, theirs) -> recipients.computeIfPresent(
                         user, (id, it) -> new Recipient(id, it.contact(), Map.copyOf(theirs))));
         return recipients;
-    }
-
-    private static Set<NotificationId> ofOrder(OrderId order) {
-        return Set.of(Notice.id(order, Template.ORDER_CONFIRMED), Notice.id(order, Template.ORDER_CANCELLED));
     }
 
     @Override
@@ -131,9 +125,7 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
                 connection,
                 DUE,
                 row -> new DeadlinePassed(
-                        new OrderId(row.id("order_id")),
-                        new UserId(row.id("user_id")),
-                        Template.valueOf(row.text("template"))),
+                        new OrderId(row.id("order_id")), new UserId(row.id("user_id")), NotificationRows.topic(row)),
                 now,
                 limit);
     }
@@ -144,7 +136,7 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
         var ids = new HashMap<UUID, NotificationInput>();
         for (var input : due) {
             if (input instanceof DeadlinePassed deadline) {
-                ids.put(Notice.id(deadline.orderId(), deadline.template()).value(), deadline);
+                ids.put(Notice.id(deadline.orderId(), deadline.topic()).value(), deadline);
             }
         }
         return NotificationRows.TABLE.steps(connection, ids.keySet()).entrySet().stream()

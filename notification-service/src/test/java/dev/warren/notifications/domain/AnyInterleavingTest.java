@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationEvent.NotificationFailed;
 import dev.warren.events.NotificationEvent.NotificationSent;
-import dev.warren.events.Template;
 import dev.warren.notifications.domain.Notification.Failed;
 import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.Notification.Sent;
@@ -50,8 +49,8 @@ class AnyInterleavingTest {
             case Skipped it -> {
                 assertThat(said).isNull();
                 assertThat(world.isKnownToBeDelivered(it.id())).isFalse();
-                assertThat(it.notice().template()).isEqualTo(Template.ORDER_CONFIRMED);
-                assertThat(world.heard()).contains(Notice.id(it.notice().orderId(), Template.ORDER_CANCELLED));
+                assertThat(it.notice().topic()).isEqualTo(Topic.ORDER_CONFIRMED);
+                assertThat(world.heard()).contains(Notice.id(it.notice().orderId(), Topic.ORDER_CANCELLED));
             }
             case WaitingForAddress it -> throw new AssertionError("still waiting for an address");
             case Sending it -> throw new AssertionError("still on its way");

@@ -30,7 +30,6 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationFailure;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.Template;
 import dev.warren.events.UserEvent;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notification.Failed;
@@ -195,8 +194,8 @@ class NotificationDeciderTest {
 
     @Test
     void the_id_of_a_notification_follows_from_order_and_template() {
-        var confirmed = Notice.id(ORDER, Template.ORDER_CONFIRMED);
-        var cancelled = Notice.id(ORDER, Template.ORDER_CANCELLED);
+        var confirmed = Notice.id(ORDER, Topic.ORDER_CONFIRMED);
+        var cancelled = Notice.id(ORDER, Topic.ORDER_CANCELLED);
         assertThat(confirmed).isEqualTo(CONFIRMATION.id()).isLessThan(cancelled);
         assertThat(confirmed.value().version()).isEqualTo(7);
         assertThat(confirmed.value().variant()).isEqualTo(2);

@@ -7,7 +7,6 @@ import dev.warren.events.Channel;
 import dev.warren.events.Event;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
@@ -87,8 +86,8 @@ final class NotificationWorld {
         }
     }
 
-    private static Template template(Step step) {
-        return step.pick() % 4 < 2 ? Template.ORDER_CONFIRMED : Template.ORDER_CANCELLED;
+    private static Topic template(Step step) {
+        return step.pick() % 4 < 2 ? Topic.ORDER_CONFIRMED : Topic.ORDER_CANCELLED;
     }
 
     private void contact(Contact.Known heard) {
@@ -98,18 +97,18 @@ final class NotificationWorld {
 
     private void result(MailResult result) {
         if (result instanceof MailAccepted) {
-            known.add(Notice.id(result.orderId(), result.template()));
+            known.add(Notice.id(result.orderId(), result.topic()));
         }
         input(result);
     }
 
     private void confirm(OrderId order) {
-        heard.add(Notice.id(order, Template.ORDER_CONFIRMED));
+        heard.add(Notice.id(order, Topic.ORDER_CONFIRMED));
         input(new OrderConfirmed(order, Fixtures.ADA, Fixtures.TOTAL));
     }
 
     private void cancel(OrderId order, CancellationReason reason) {
-        heard.add(Notice.id(order, Template.ORDER_CANCELLED));
+        heard.add(Notice.id(order, Topic.ORDER_CANCELLED));
         input(new OrderCancelled(order, Fixtures.ADA, Fixtures.TOTAL, reason));
     }
 
@@ -122,7 +121,7 @@ final class NotificationWorld {
             now = now.isAfter(deadline) ? now : deadline;
             int before = mails.size();
             input(new DeadlinePassed(
-                    next.notice().orderId(), Fixtures.ADA, next.notice().template()));
+                    next.notice().orderId(), Fixtures.ADA, next.notice().topic()));
             if (mails.size() > before) {
                 deliver(mails.getLast(), Fate.ACCEPTED);
                 result(results.getLast());
@@ -217,8 +216,8 @@ final class NotificationWorld {
     private void checkMail(SendMail mail) {
         var notice = mail.notice();
         assertThat(stored.get(notice.id()) instanceof Sent).as("mailed again").isFalse();
-        assertThat(notice.template() == Template.ORDER_CONFIRMED
-                        && heard.contains(Notice.id(notice.orderId(), Template.ORDER_CANCELLED)))
+        assertThat(notice.topic().equals(Topic.ORDER_CONFIRMED)
+                        && heard.contains(Notice.id(notice.orderId(), Topic.ORDER_CANCELLED)))
                 .as("a confirmation after the cancellation")
                 .isFalse();
         assertThat(erased).as("a mail to an erased user").isFalse();

@@ -62,7 +62,11 @@ final class Story {
 
     Story saysSent(Notice notice) {
         var event = new NotificationSent(
-                notice.id(), notice.orderId(), notice.userId(), notice.channel(), notice.template());
+                notice.id(),
+                notice.orderId(),
+                notice.userId(),
+                notice.channel(),
+                notice.topic().published().orElseThrow());
         assertThat(decided().said()).containsExactly(new Said(event, 1, Fixtures.LATER));
         return this;
     }
@@ -73,7 +77,12 @@ final class Story {
 
     Story saysFailed(Notice notice, NotificationFailure reason, Instant at) {
         var event = new NotificationFailed(
-                notice.id(), notice.orderId(), notice.userId(), notice.channel(), notice.template(), reason);
+                notice.id(),
+                notice.orderId(),
+                notice.userId(),
+                notice.channel(),
+                notice.topic().published().orElseThrow(),
+                reason);
         assertThat(decided().said()).containsExactly(new Said(event, 1, at));
         return this;
     }

@@ -3,13 +3,13 @@ package dev.warren.notifications.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.RunningService;
 import dev.warren.notifications.Surroundings;
 import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.Topic;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -36,6 +36,11 @@ class AccessIT {
 
         assertThat(new AccessMatrix(service.uri(), owners)
                         .ownList("GET /notifications")
+                        .andSupport()
+                        .owners("GET /notifications/{id}/text", 200, null)
+                        .andSupport()
+                        .operators("POST /notifications/{id}/resend", "")
+                        .andSupport()
                         .ownFilter("GET /notifications?orderId=" + adasOrder)
                         .violations(service.routes()))
                 .isEmpty();
@@ -45,6 +50,6 @@ class AccessIT {
         surroundings.register(user, "somebody");
         surroundings.confirm(order, user);
         surroundings.awaitEvents(order, 1);
-        return Notice.id(order, Template.ORDER_CONFIRMED).toString();
+        return Notice.id(order, Topic.ORDER_CONFIRMED).toString();
     }
 }

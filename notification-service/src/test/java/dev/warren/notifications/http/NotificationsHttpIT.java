@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.local.RefusalTable;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient;
 import dev.warren.notifications.Surroundings;
 import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.Topic;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ class NotificationsHttpIT {
         assertThat(page)
                 .hasToString("""
                 {"items":[{"id":"%s","orderId":"%s","userId":"%s","channel":"email","template":"order-confirmed",\
-                "status":"SENT","reason":null,"sentAt":"%s","updatedAt":"%4$s"}],"nextCursor":null}""".formatted(Notice.id(confirmed, Template.ORDER_CONFIRMED), confirmed, ada, sentAt));
+                "status":"SENT","reason":null,"sentAt":"%s","updatedAt":"%4$s"}],"nextCursor":null}""".formatted(Notice.id(confirmed, Topic.ORDER_CONFIRMED), confirmed, ada, sentAt));
         assertThat(page.toString()).doesNotContain("Lovelace").doesNotContain("@");
     }
 

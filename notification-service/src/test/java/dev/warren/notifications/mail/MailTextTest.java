@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
-import dev.warren.events.Template;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.notifications.domain.Topic;
 import dev.warren.notifications.mail.MailText.TextTemplate;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,7 @@ class MailTextTest {
                 Fixtures.CANCELLATION.id(),
                 Fixtures.ORDER,
                 Fixtures.ADA,
-                Template.ORDER_CANCELLED,
+                Topic.ORDER_CANCELLED,
                 Channel.EMAIL,
                 Fixtures.TOTAL,
                 reason);

@@ -143,7 +143,7 @@ class RecipientStatesIT {
                 CONFIRMATION.id(),
                 ORDER,
                 bob,
-                CONFIRMATION.template(),
+                CONFIRMATION.topic(),
                 CONFIRMATION.channel(),
                 CONFIRMATION.total(),
                 null);
@@ -159,7 +159,7 @@ class RecipientStatesIT {
         assertThat(states.due(connection, START, 10)).isEmpty();
         assertThat(states.due(connection, START.plus(ADDRESS_DEADLINE), 1))
                 .containsExactly(new NotificationInput.DeadlinePassed(
-                        OTHER_CONFIRMED.orderId(), ADA, rests.notice().template()));
+                        OTHER_CONFIRMED.orderId(), ADA, rests.notice().topic()));
         assertThat(states.due(connection, START.plus(ADDRESS_DEADLINE), 10))
                 .hasSize(2)
                 .last()

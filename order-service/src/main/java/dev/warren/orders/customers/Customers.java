@@ -1,7 +1,7 @@
 package dev.warren.orders.customers;
 
 import dev.warren.events.Catalogue;
-import dev.warren.events.RequestType;
+import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.messaging.Settings;
@@ -27,9 +27,7 @@ public final class Customers {
 
     private static final Logger log = LoggerFactory.getLogger(Customers.class);
 
-    private static final RequestType<UserLookup, UserLookup.Found> TYPE = Catalogue.USER_LOOKUP;
-    private static final Request<UserLookup, UserLookup.Found> LOOKUP =
-            new Request<>(TYPE.name(), TYPE.question(), TYPE.answer());
+    private static final Request<UserLookup, UserLookup.Found> LOOKUP = EventContract.request(Catalogue.USER_LOOKUP);
 
     private final Requests requests;
     private final Duration deadline;

@@ -31,7 +31,7 @@ import reactor.core.publisher.Flux;
 
 /** What happens, as it happens. */
 @Controller("/events")
-@Secured({Roles.CUSTOMER, Roles.OPERATOR})
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 final class EventsController {
 
     private final Feed feed;

@@ -9,12 +9,12 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.Mistakes;
+import dev.warren.edge.problem.Problem;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderId;
-import dev.warren.events.UserId;
 import dev.warren.messaging.Commands;
 import dev.warren.orders.placing.OpenOrders;
 import dev.warren.orders.placing.Placing;
@@ -23,18 +23,19 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
-import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
+import io.micronaut.core.propagation.PropagatedContext;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Error;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
-import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
@@ -43,17 +44,18 @@ import jakarta.inject.Singleton;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Orders: placed and cancelled without waiting for what follows, and read at any time. */
 @Controller("/orders")
-@Secured({Roles.CUSTOMER, Roles.OPERATOR})
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class OrderController {
 
     private final NoArgGenerator ids;
     private final Placing placing;
+    private final Pricing pricing;
     private final OpenOrders openOrders;
     private final Commands<OrderInput, Order> commands;
     private final Orders orders;
@@ -62,12 +64,14 @@ class OrderController {
     OrderController(
             NoArgGenerator ids,
             Placing placing,
+            Pricing pricing,
             OpenOrders openOrders,
             Commands<OrderInput, Order> commands,
             Orders orders,
             OrderEvents events) {
         this.ids = ids;
         this.placing = placing;
+        this.pricing = pricing;
         this.openOrders = openOrders;
         this.commands = commands;
         this.orders = orders;
@@ -77,14 +81,46 @@ class OrderController {
     /** Takes an order, which then goes its way without the caller; under an idempotency key at most once. */
     @Post
     @KeyedOnce
+    @Secured({Roles.CUSTOMER, Roles.OPERATOR})
+    @ApiResponse(responseCode = "409", description = "the price list has another price, told as `price`, or none")
     @ApiResponse(responseCode = "202", description = "taken, and safe from any crash", useReturnTypeSchema = true)
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
         openOrders.requireRoom();
         String key = IdempotencyKeys.of(http);
-        return placing.place(new OrderId(ids.generate()), id -> request.toPurchase(id, key))
+        // The prices may come on another thread, and the order belongs to this request's trace.
+        var context = PropagatedContext.getOrEmpty();
+        return pricing.price(request, key)
+                .thenComposeAsync(
+                        priced -> placing.place(
+                                new OrderId(ids.generate()), id -> pricing.payable(priced.toPurchase(id, key))),
+                        next -> context.wrap(next).run())
                 .thenApply(OrderController::accepted);
+    }
+
+    /** A problem with one more member. */
+    @Error
+    HttpResponse<Map<String, Object>> priceChanged(HttpRequest<?> http, Pricing.PriceChanged changed) {
+        return HttpResponse.status(HttpStatus.CONFLICT)
+                .contentType(Problem.CONTENT_TYPE)
+                .body(Map.of(
+                        "type",
+                        "about:blank",
+                        "title",
+                        "Conflict",
+                        "status",
+                        409,
+                        "code",
+                        "PRICE_CHANGED",
+                        "detail",
+                        String.valueOf(changed.getMessage()),
+                        "field",
+                        changed.field,
+                        "price",
+                        changed.price,
+                        "instance",
+                        http.getPath()));
     }
 
     private static HttpResponse<OrderView> accepted(Placed placed) {
@@ -110,7 +146,7 @@ class OrderController {
     /** Repeats the request whose answer the order waits for, under a new id; 409 if it waits for none. */
     @Post("/{id}/resend")
     @Consumes(MediaType.ALL)
-    @Secured(Roles.OPERATOR)
+    @Secured({Roles.SUPPORT, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "asked again", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "the order waits for no answer")
     CompletionStage<HttpResponse<OrderView>> resendRequest(String id) {
@@ -137,22 +173,6 @@ class OrderController {
 
     private Order own(OrderId id, Caller caller) throws SQLException {
         return orders.find(id, caller.only()).orElseThrow(() -> unknown(id.toString()));
-    }
-
-    /** The caller's orders, or those of them that are a user's, or in a status. */
-    @Get
-    @ExecuteOn(TaskExecutors.BLOCKING)
-    Page<OrderView> orders(
-            @Nullable @QueryValue String userId,
-            @Nullable @QueryValue OrderStatus status,
-            PageRequest page,
-            Caller caller)
-            throws SQLException {
-        var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
-        var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status));
-        var rows = orders.page(which, page.after(), page.limit() + 1);
-        return Page.of(
-                rows.stream().map(OrderView::of).toList(), page, it -> it.id().value());
     }
 
     private CompletionStage<HttpResponse<OrderView>> accepted(String id, OrderInput command) {

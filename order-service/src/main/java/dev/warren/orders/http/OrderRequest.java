@@ -1,5 +1,6 @@
 package dev.warren.orders.http;
 
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderEvent.OrderPlaced;
@@ -11,6 +12,7 @@ import dev.warren.events.UserId;
 import dev.warren.orders.http.Countries.Country;
 import dev.warren.orders.saga.Purchase;
 import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpStatus;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
@@ -19,6 +21,9 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -34,34 +39,64 @@ record OrderRequest(
         @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderRequest.MOST_ITEMS)
         List<@NotNull(message = PRESENT) @Valid Item> items,
 
-        @NotNull(message = PRESENT) @Pattern(regexp = "[a-z0-9_]{1,64}", message = "must be 1 to 64 of a-z, 0-9 and _")
+        @NotNull(message = PRESENT)
+        @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
         String paymentMethod,
 
         @Nullable @Country @Schema(pattern = "^(" + Countries.CODES + ")$")
         String deliveryCountry) {
 
-    private static final String PRESENT = "must be present";
+    static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
+    static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
+    static final String PRESENT = "must be present";
     static final int MOST_ITEMS = 100;
 
     /**
-     * @param unitPrice of a single piece; may be zero
+     * @param unitPrice of a single piece; may be zero. With a price list it is what the customer expects, and may be left out
      * @param taxRate the share of the price that is tax, for information only; 0 if left out
      */
     @Introspected
     record Item(
-            @NotNull(message = PRESENT)
-            @Pattern(
-                    regexp = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*",
-                    message = "must be 1 to 64 characters, not blank, without control characters")
+            @NotNull(message = PRESENT) @Pattern(regexp = SKU, message = SKU_RULE)
             String sku,
 
             @NotNull(message = PRESENT) @Min(1) @Max(10_000) Integer quantity,
-            @NotNull(message = PRESENT) Money unitPrice,
+            @Nullable Money unitPrice,
             @Nullable TaxRate taxRate) {
 
         OrderItem toOrderItem() {
-            return new OrderItem(sku, quantity, unitPrice, taxRate == null ? TaxRate.ZERO : taxRate);
+            return new OrderItem(
+                    sku, quantity, Objects.requireNonNull(unitPrice), taxRate == null ? TaxRate.ZERO : taxRate);
         }
+    }
+
+    void requireSomeItems() {
+        if (items.isEmpty() || items.size() > MOST_ITEMS) {
+            throw ProblemException.invalid(
+                    "items", items.size(), "must be between 1 and %s but were %s".formatted(MOST_ITEMS, items.size()));
+        }
+    }
+
+    /** The same with a price for each item, by its place. */
+    OrderRequest priced(IntFunction<Money> price) {
+        var priced = IntStream.range(0, items.size())
+                .mapToObj(i -> new Item(
+                        items.get(i).sku(),
+                        items.get(i).quantity(),
+                        price.apply(i),
+                        items.get(i).taxRate()))
+                .toList();
+        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry);
+    }
+
+    private Money price(int item) {
+        Money price = items.get(item).unitPrice();
+        if (price == null) {
+            String field = "items[%s].unitPrice".formatted(item);
+            throw new ProblemException(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, field + " " + PRESENT)
+                    .at(field, null);
+        }
+        return price;
     }
 
     /**
@@ -70,13 +105,9 @@ record OrderRequest(
      * @throws ProblemException if the fields together are not
      */
     Purchase toPurchase(OrderId id, @Nullable String idempotencyKey) {
-        if (items.isEmpty() || items.size() > MOST_ITEMS) {
-            throw ProblemException.invalid(
-                    "items", items.size(), "must be between 1 and %s but were %s".formatted(MOST_ITEMS, items.size()));
-        }
-        var currency = items.getFirst().unitPrice().getCurrencyUnit();
+        var currency = price(0).getCurrencyUnit();
         for (int i = 0; i < items.size(); i++) {
-            Money price = items.get(i).unitPrice();
+            Money price = price(i);
             if (price.isNegative()) {
                 throw ProblemException.invalid(
                         "items[%s].unitPrice.amount".formatted(i),
@@ -94,7 +125,7 @@ record OrderRequest(
         String country = deliveryCountry == null ? OrderPlaced.UNKNOWN_COUNTRY : deliveryCountry;
         var ordered = items.stream().map(Item::toOrderItem).toList();
         try {
-            var method = PaymentMethod.card(paymentMethod);
+            var method = PaymentMethod.spelled(paymentMethod);
             var placed = new OrderPlaced(id, userId, ordered, OrderItem.total(ordered), method, country);
             return new Purchase(placed, idempotencyKey);
         } catch (InvalidFieldException e) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveryCountry an ISO 3166-1 alpha-2 code; {@code ZZ} if it is not known
  * @param reason why it was cancelled; otherwise null
  * @param settled whether it is at its end and nobody owes it an answer
- * @param waitingFor {@code credit}, {@code payment}, {@code credit release}, {@code refund} (or word that nothing was taken),
+ * @param waitingFor {@code credit}, {@code payment}, {@code customer}, {@code bank}, {@code credit release}, {@code refund} (or word that nothing was taken),
  *     {@code credit release and refund}; null once it is settled
  * @param deadline when it is given up; null once it is confirmed or cancelled
  */
@@ -50,7 +50,7 @@ record OrderView(
                 placed.userId(),
                 placed.items(),
                 placed.total(),
-                placed.paymentMethod().token(),
+                placed.paymentMethod().spelling(),
                 placed.deliveryCountry(),
                 order.status(),
                 order instanceof Cancelled cancelled ? cancelled.reason() : null,
@@ -63,6 +63,7 @@ record OrderView(
 
     private static @Nullable String waitingFor(Order order) {
         return switch (order) {
+            case Order.AwaitingPayment it when it.delay() != null -> it.delay().party();
             case Open it -> it.status().waitsFor();
             case Confirmed it -> null;
             case Cancelled it ->

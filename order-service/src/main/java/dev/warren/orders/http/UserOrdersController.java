@@ -29,7 +29,7 @@ import java.util.Optional;
 
 /** A user's orders together with the user: the orders from here, the user from user-service, asked for at the same time. */
 @Controller("/users")
-@Secured({Roles.CUSTOMER, Roles.OPERATOR})
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class UserOrdersController {
 
     private final Customers customers;

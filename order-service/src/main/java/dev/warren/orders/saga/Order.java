@@ -4,6 +4,7 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** An order on its way. Immutable. */
 public sealed interface Order {
@@ -36,7 +37,35 @@ public sealed interface Order {
 
     record AwaitingCredit(Purchase purchase, Progress progress, Instant deadline) implements Open {}
 
-    record AwaitingPayment(Purchase purchase, Progress progress, Instant deadline) implements Open {}
+    /** @param delay null unless the payment has said that it takes longer */
+    record AwaitingPayment(
+            Purchase purchase,
+            Progress progress,
+            Instant deadline,
+            @Nullable Delay delay) implements Open {
+
+        public AwaitingPayment(Purchase purchase, Progress progress, Instant deadline) {
+            this(purchase, progress, deadline, null);
+        }
+
+        @Override
+        public Open again(Instant now) {
+            return new AwaitingPayment(purchase, progress.next(now), deadline, delay);
+        }
+
+        @Override
+        public Open postponed(Duration by) {
+            return new AwaitingPayment(purchase, progress, deadline.plus(by), delay);
+        }
+    }
+
+    /**
+     * Whom a payment waits for.
+     *
+     * @param party {@code customer} or {@code bank}
+     * @param sequence of the payment's event that said so
+     */
+    record Delay(String party, long sequence) {}
 
     record Confirmed(Purchase purchase, Progress progress) implements Order {}
 

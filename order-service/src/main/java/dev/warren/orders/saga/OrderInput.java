@@ -3,6 +3,7 @@ package dev.warren.orders.saga;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import java.time.Instant;
 import org.joda.money.Money;
 
 /** Everything that can happen to an order. */
@@ -48,4 +49,11 @@ public sealed interface OrderInput {
     record PaymentDeclined(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
 
     record PaymentRefunded(OrderId orderId, UserId userId, Money amount) implements AnswerAboutMoney {}
+
+    /** The payment waits for somebody, {@code until} then at most. */
+    record PaymentDelayed(OrderId orderId, UserId userId, Money amount, Order.Delay delay, Instant until)
+            implements AnswerAboutMoney {}
+
+    /** A refund or a dispute, which is for the timeline alone. */
+    record PaymentNoted(OrderId orderId, UserId userId) implements Answer {}
 }

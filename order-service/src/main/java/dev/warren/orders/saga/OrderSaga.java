@@ -17,6 +17,7 @@ import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -32,6 +33,8 @@ import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
+import dev.warren.orders.saga.OrderInput.PaymentDelayed;
+import dev.warren.orders.saga.OrderInput.PaymentNoted;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
@@ -78,6 +81,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest wish -> say(it.again(now), it.purchase().placed());
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentDelayed answer -> impossible(answer, "no payment was requested yet");
+                    case PaymentNoted news -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case AwaitingPayment it ->
@@ -92,6 +97,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest wish -> say(it.again(now), paymentRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentDelayed answer -> waitLonger(it, answer, now);
+                    case PaymentNoted news -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case Confirmed it ->
@@ -105,6 +112,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest wish -> nothingToResend(it);
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
+                    case PaymentDelayed late -> ignore();
+                    case PaymentNoted news -> ignore();
                     case PlaceOrder again -> ignore();
                 };
             case Cancelled it ->
@@ -118,6 +127,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ResendRequest wish -> resend(it, now);
                     case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
+                    case PaymentDelayed late -> ignore();
+                    case PaymentNoted news -> ignore();
                     case PlaceOrder again -> ignore();
                 };
         };
@@ -136,7 +147,23 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static PaymentRequested paymentRequested(Purchase order) {
-        return new PaymentRequested(order.id(), order.userId(), order.total(), order.paymentMethod());
+        return new PaymentRequested(
+                order.id(),
+                order.userId(),
+                order.total(),
+                order.paymentMethod(),
+                order.placed().paymentMethod().exactToken());
+    }
+
+    /** The payment ends its own wait, and has the usual time to say so. */
+    private Decision<Order, Void> waitLonger(AwaitingPayment it, PaymentDelayed news, Instant now) {
+        return it.delay() != null && it.delay().sequence() >= news.delay().sequence()
+                ? ignore()
+                : Decision.become(new AwaitingPayment(
+                        it.purchase(),
+                        it.progress().noted(now),
+                        news.until().plus(deadlines.paymentDeadline()),
+                        news.delay()));
     }
 
     private static Decision<Order, Void> confirm(AwaitingPayment it, Instant now) {
@@ -209,6 +236,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             case PaymentEvent.PaymentCaptured it -> new PaymentCaptured(it.orderId(), it.userId(), it.amount());
             case PaymentEvent.PaymentDeclined it -> new PaymentDeclined(it.orderId(), it.userId(), it.amount());
             case PaymentEvent.PaymentRefunded it -> new PaymentRefunded(it.orderId(), it.userId(), it.amount());
+            case PaymentStep.ActionRequired it ->
+                new PaymentDelayed(
+                        it.orderId(), it.userId(), it.amount(), new Order.Delay("customer", sequence), it.until());
+            case PaymentStep.PaymentSettling it ->
+                new PaymentDelayed(
+                        it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
+            case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
             default ->
                 throw new IllegalArgumentException("order-service does not hear "
                         + event.getClass().getSimpleName() + ": it hears answers about credit and payment");

@@ -32,6 +32,7 @@ import dev.warren.orders.saga.Progress;
 import dev.warren.orders.saga.Purchase;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -64,6 +65,14 @@ final class OrderRows {
                             it -> it instanceof Cancelled cancelled ? cancelled.outstanding() : null),
                     column("sequence", "bigint", it -> it.progress().sequence()),
                     column("deadline", "timestamptz", it -> it instanceof Open open ? open.deadline() : null),
+                    column(
+                            "delayed_by",
+                            "text",
+                            it -> delay(it).map(Order.Delay::party).orElse(null)),
+                    column(
+                            "delay_sequence",
+                            "bigint",
+                            it -> delay(it).map(Order.Delay::sequence).orElse(null)),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
 
@@ -71,6 +80,10 @@ final class OrderRows {
 
     private static Column<Order> ofPurchase(String name, String type, Function<Purchase, ?> value) {
         return fixed(name, type, it -> value.apply(it.purchase()));
+    }
+
+    private static Optional<Order.Delay> delay(Order order) {
+        return Optional.ofNullable(order instanceof Order.AwaitingPayment it ? it.delay() : null);
     }
 
     static Order read(Row row) throws SQLException {
@@ -95,6 +108,14 @@ final class OrderRows {
                         progress,
                         CancellationReason.valueOf(row.text("reason")),
                         Outstanding.valueOf(row.text("outstanding")));
+            case CREDIT_RESERVED ->
+                new Order.AwaitingPayment(
+                        purchase,
+                        progress,
+                        row.time("deadline"),
+                        row.text("delayed_by") == null
+                                ? null
+                                : new Order.Delay(row.text("delayed_by"), row.number("delay_sequence")));
             default -> status.open(purchase, progress, row.time("deadline"));
         };
     }
@@ -109,7 +130,12 @@ final class OrderRows {
         /** Null if the columns hold it all. */
         static @Nullable String write(OrderPlaced it) {
             var held = new OrderPlaced(
-                    it.orderId(), it.userId(), it.items(), it.total(), it.paymentMethod(), it.deliveryCountry());
+                    it.orderId(),
+                    it.userId(),
+                    it.items(),
+                    it.total(),
+                    PaymentMethod.card(it.paymentMethod().token()),
+                    it.deliveryCountry());
             return held.equals(it) ? null : new String(Catalogue.write(TYPE, it), UTF_8);
         }
 

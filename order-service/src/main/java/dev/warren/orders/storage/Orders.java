@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The orders as people read them, newest first. Every method blocks on the database; thread-safe. */
@@ -20,7 +21,8 @@ public final class Orders {
     private static final String OPEN =
             "select count(*) from (select from orders where deadline is not null limit ?) as open";
 
-    private static final UUID ABOVE_ALL = new UUID(-1, -1);
+    /** Where the first page begins. */
+    public static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
 
@@ -39,23 +41,60 @@ public final class Orders {
      * @param owner whose all of them must be, whoever is asked for; empty for anybody's
      * @param user whose orders; empty for everybody's
      */
-    public record Which(Optional<UUID> owner, Optional<UserId> user, Optional<OrderStatus> status) {}
+    public record Which(Optional<UUID> owner, Optional<UserId> user, Optional<OrderStatus> status) {
+        public Condition condition() {
+            return Stream.of(
+                            owner.map(it -> Condition.of("user_id = ?", it)),
+                            user.map(it -> Condition.of("user_id = ?", it.value())),
+                            status.map(it -> Condition.of("status = ?", it)))
+                    .flatMap(Optional::stream)
+                    .reduce(Condition.ANY, Condition::and);
+        }
+    }
+
+    /** What the orders must be, in SQL. */
+    public record Condition(String sql, List<?> values) {
+        public static final Condition ANY = of("true");
+
+        public static Condition of(String sql, Object... values) {
+            return new Condition(sql, List.of(values));
+        }
+
+        public Condition and(Condition other) {
+            return new Condition(
+                    "(%s) and (%s)".formatted(sql, other.sql),
+                    Stream.concat(values.stream(), other.values.stream()).toList());
+        }
+    }
+
+    /** The order that a user has placed under an idempotency key. */
+    public Optional<Order> placedUnder(UserId user, String key) throws SQLException {
+        return query(Optional.of(user.value()), "idempotency_key = ?", List.of(key)).stream()
+                .findFirst();
+    }
+
+    /** The ids of so many, in no order. */
+    public List<UUID> ids(Condition which, int limit) throws SQLException {
+        // Materialized, or the planner hopes to come across so many soon and reads the whole table.
+        return Sql.select(
+                database,
+                "with found as materialized (select id from orders where %s) select id from found limit %s"
+                        .formatted(which.sql(), limit),
+                row -> row.id("id"),
+                which.values().toArray());
+    }
+
+    public List<Order> page(Which which, Optional<UUID> below, int limit) throws SQLException {
+        return page(which.condition(), below, limit);
+    }
 
     /** @param below the last id of the page before, if any */
-    public List<Order> page(Which which, Optional<UUID> below, int limit) throws SQLException {
-        var conditions = new StringBuilder();
-        var parameters = new ArrayList<Object>();
-        which.user().ifPresent(it -> {
-            conditions.append("user_id = ? and ");
-            parameters.add(it.value());
-        });
-        which.status().ifPresent(it -> {
-            conditions.append("status = ? and ");
-            parameters.add(it.name());
-        });
-        parameters.add(below.orElse(ABOVE_ALL));
-        parameters.add(limit);
-        return query(which.owner(), conditions + "id < ? order by id desc limit ?", parameters);
+    public List<Order> page(Condition which, Optional<UUID> below, int limit) throws SQLException {
+        var all = which.and(Condition.of("id < ?", below.orElse(ABOVE_ALL)));
+        return OrderRows.TABLE.select(
+                database,
+                all.sql() + " order by id desc limit " + limit,
+                all.values().toArray());
     }
 
     /** How many are neither confirmed nor cancelled, counted up to {@code limit}. */

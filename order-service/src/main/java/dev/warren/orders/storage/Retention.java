@@ -18,6 +18,11 @@ final class Retention {
     }
 
     @Singleton
+    AgedRows searches(RetentionSettings settings) {
+        return AgedRows.deleted("searches", "at", settings.searchRetention());
+    }
+
+    @Singleton
     AgedRows timelines(RetentionSettings settings) {
         return AgedRows.deleted("order_events", "handled_at", settings.timelineRetention());
     }
@@ -27,11 +32,13 @@ final class Retention {
      *
      * @param idempotencyRetention idempotency keys, from placing
      * @param timelineRetention lines of timelines, from their handling
+     * @param searchRetention the audit log of searches
      */
     @ConfigurationProperties("orders")
     record RetentionSettings(
             @Bindable(defaultValue = "30d") Duration idempotencyRetention,
-            @Bindable(defaultValue = "90d") Duration timelineRetention) {
+            @Bindable(defaultValue = "90d") Duration timelineRetention,
+            @Bindable(defaultValue = "365d") Duration searchRetention) {
 
         private static final Duration LEAST = Duration.ofDays(1);
         private static final Duration MOST = Duration.ofDays(3650);
@@ -39,6 +46,7 @@ final class Retention {
         RetentionSettings {
             Settings.between("orders.idempotency-retention", idempotencyRetention, LEAST, MOST);
             Settings.between("orders.timeline-retention", timelineRetention, LEAST, MOST);
+            Settings.between("orders.search-retention", searchRetention, LEAST, MOST);
         }
     }
 }

@@ -159,4 +159,27 @@ class DeadLettersHttpIT {
         assertThat(service.post("/orders/" + Bodies.USER + "/resend", "").status())
                 .isEqualTo(404);
     }
+
+    @Test
+    void a_forecast_tells_what_a_redrive_would_do_and_does_nothing() {
+        String unknown = UUID.randomUUID().toString();
+        parked(reserved(unknown));
+        JsonNode mended = parked(reserved(unknown));
+        String order = place();
+        service.put(
+                        path(mended),
+                        JSON.createObjectNode()
+                                .put("version", 1)
+                                .put("body", reserved(order))
+                                .toString())
+                .json(200);
+
+        assertThat(service.get("/dead-letters/forecast?reason=" + unknown)
+                        .json(200)
+                        .get("summary")
+                        .asText())
+                .startsWith("1 of 2 would be handled; 1 would fail again")
+                .contains("no such order");
+        assertThat(statusOf(order)).isEqualTo("PLACED");
+    }
 }

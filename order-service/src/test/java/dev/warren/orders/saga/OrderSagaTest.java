@@ -171,4 +171,20 @@ class OrderSagaTest {
     private static Cancelled cancelled(long events, CancellationReason reason, Outstanding outstanding) {
         return new Cancelled(aPurchase(), new Progress(events, START, LATER), reason, outstanding);
     }
+
+    @Test
+    void the_newest_wait_of_the_payment_sets_the_deadline_in_whichever_order_they_come() {
+        var bank = new Order.Delay("bank", 2);
+        Instant until = LATER.plus(Duration.ofDays(21));
+        var settling = new AwaitingPayment(
+                aPurchase(), new Progress(2, START, LATER), until.plus(Duration.ofMinutes(15)), bank);
+
+        given(anOrderAwaitingPayment())
+                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, bank, until), LATER)
+                .becomes(settling)
+                .saysNothing();
+        given(settling)
+                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("customer", 1), LATER), LATER)
+                .isIgnored();
+    }
 }

@@ -3,7 +3,7 @@ package dev.warren.payments.domain;
 import java.time.Instant;
 
 /**
- * The event a payment said last. Said again with the same sequence and time it is the same message.
+ * What a payment answered its order last. Said again with the same sequence and time it is the same message.
  *
  * @param sequence 1 for the payment's first event, then without a gap
  */
@@ -11,9 +11,5 @@ public record Answer(long sequence, Instant at) {
 
     public static Answer first(Instant now) {
         return new Answer(1, now);
-    }
-
-    Answer next(Instant now) {
-        return new Answer(sequence + 1, now);
     }
 }

@@ -1,6 +1,7 @@
 package dev.warren.payments.domain;
 
 import dev.warren.payments.provider.ProviderTerms;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -12,6 +13,8 @@ import java.time.Instant;
  */
 public record Asking(Instant since, int attempts, Instant deadline) {
 
+    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+
     public static Asking first(Instant now, ProviderTerms terms) {
         return new Asking(now, 0, now.plus(terms.callWindow()));
     }
@@ -22,6 +25,17 @@ public record Asking(Instant since, int attempts, Instant deadline) {
 
     Asking afterUnknown(Instant now, ProviderTerms terms) {
         return new Asking(since, attempts + 1, now.plus(terms.backOff(attempts + 1)));
+    }
+
+    /** The provider is at it and may never call back: it is asked again after as long as that has been going on, an hour at most. */
+    Asking polling(Instant now, ProviderTerms terms) {
+        long pause = Math.clamp(
+                Duration.between(since, now).toMillis(), terms.firstBackOff().toMillis(), LONGEST_PAUSE.toMillis());
+        return new Asking(since, 0, now.plusMillis(pause));
+    }
+
+    Asking by(Instant latest) {
+        return deadline.isAfter(latest) ? new Asking(since, attempts, latest) : this;
     }
 
     /** From then on the provider may have forgotten the key. */

@@ -20,6 +20,11 @@ public record Bill(
                 paymentId(order.orderId(), now), order.orderId(), order.userId(), order.amount(), order.method(), now);
     }
 
+    /** Of the first refund that a cancellation asks for; the keys of all others begin so. */
+    public String refundKey() {
+        return "refund-" + orderId;
+    }
+
     /** What is said of the order later on and was otherwise when the payment was requested, in words. */
     Optional<String> contradictedBy(OrderNews news) {
         if (!news.userId().equals(userId)) {

@@ -2,19 +2,24 @@ package dev.warren.payments.domain;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
-import dev.warren.events.PaymentEvent.PaymentCaptured;
-import dev.warren.events.PaymentEvent.PaymentDeclined;
-import dev.warren.events.PaymentEvent.PaymentRefunded;
 import dev.warren.events.PaymentRefusal;
+import dev.warren.payments.provider.Returns;
 import java.time.Instant;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** What the payment of an order has come to. */
 public sealed interface Payment {
 
     OrderId orderId();
 
-    /** When it entered its status. */
+    /** When it last changed in a way that people see. */
     Instant since();
+
+    /** When the provider is to be asked again; null if nothing is awaited of it. */
+    default @Nullable Instant deadline() {
+        return this instanceof Active it && it.asking() != null ? it.asking().deadline() : null;
+    }
 
     /** Cancelled before payment was requested: a later request is declined. Kept for good. */
     record Tombstone(OrderId orderId, Instant since) implements Payment {}
@@ -29,103 +34,117 @@ public sealed interface Payment {
         }
     }
 
-    /** Waiting for the provider. The state is the stored intent of the call, resumed at its deadline. */
-    sealed interface Pending extends Billed {
+    /** Money may still move. The state is the stored intent of each call, resumed at its deadline. */
+    sealed interface Active extends Billed {
+        @Nullable
         Asking asking();
 
-        Pending asking(Asking next);
+        /** Whether the order was cancelled: what is captured goes straight back. */
+        boolean isCancelled();
 
-        Pending cancelled();
+        /** Of the last event that it published; 0 before the first. */
+        long sequence();
 
-        @Override
-        default Instant since() {
-            return asking().since();
-        }
+        Active cancelled();
     }
 
-    /** The order has its answer, which can be said again. */
-    sealed interface Answered extends Billed {
-        Answer answer();
+    /** @param reference what the provider has opened for it, if anything */
+    record Capturing(
+            Bill bill, @Nullable String reference, Attempt attempt, boolean isCancelled, long sequence, Asking asking)
+            implements Active {
 
-        PaymentEvent event();
-
-        @Override
-        default Instant since() {
-            return answer().at();
+        public Capturing(Bill bill, boolean isCancelled, Asking asking) {
+            this(bill, null, Attempt.first(bill), isCancelled, 0, asking);
         }
-    }
 
-    /** @param isCancelled whether the order was cancelled meanwhile: what is captured goes straight back */
-    record Capturing(Bill bill, boolean isCancelled, Asking asking) implements Pending {
         @Override
+        public Instant since() {
+            return asking.since();
+        }
+
         public Capturing asking(Asking next) {
-            return new Capturing(bill, isCancelled, next);
+            return new Capturing(bill, reference, attempt, isCancelled, sequence, next);
         }
 
         @Override
         public Capturing cancelled() {
-            return new Capturing(bill, true, asking);
+            return new Capturing(bill, reference, attempt, true, sequence, asking);
         }
     }
 
-    /** @param reference what the provider calls the capture */
-    record Captured(Bill bill, String reference, Answer answer) implements Answered {
+    /** @param reference what the provider had opened for it, if anything */
+    record Declined(Bill bill, @Nullable String reference, PaymentRefusal reason, Answer answer) implements Billed {
         @Override
+        public Instant since() {
+            return answer.at();
+        }
+
         public PaymentEvent event() {
-            return new PaymentCaptured(bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), reference);
+            return new PaymentEvent.PaymentDeclined(
+                    bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), reason);
         }
     }
 
-    record Declined(Bill bill, PaymentRefusal reason, Answer answer) implements Answered {
+    /** The money was taken; some or all of it may have gone back since. */
+    record Captured(
+            Bill bill,
+            Receipt receipt,
+            Returns returns,
+            boolean isCancelled,
+            long sequence,
+            @Nullable Asking asking,
+            Instant since)
+            implements Active {
+
+        public Captured(Bill bill, String reference, Answer answer) {
+            this(bill, new Receipt(reference, null, answer), Returns.NONE, false, answer.sequence(), null, answer.at());
+        }
+
+        /** What can still be given back. */
+        public Money left() {
+            return returns.left(bill.amount());
+        }
+
+        public Captured asking(@Nullable Asking next) {
+            return new Captured(bill, receipt, returns, isCancelled, sequence, next, since);
+        }
+
+        public Captured with(Returns news, Instant now) {
+            var all = returns.with(news);
+            return all.equals(returns) ? this : new Captured(bill, receipt, all, isCancelled, sequence, asking, now);
+        }
+
         @Override
+        public Captured cancelled() {
+            return new Captured(bill, receipt, returns, true, sequence, asking, since);
+        }
+
+        Captured published(Receipt newest, long last) {
+            return new Captured(bill, newest, returns, isCancelled, last, asking, since);
+        }
+
+        /** Its last answer to the order. */
         public PaymentEvent event() {
-            return new PaymentDeclined(bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), reason);
+            return receipt.refund() == null
+                    ? new PaymentEvent.PaymentCaptured(
+                            bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.capture())
+                    : new PaymentEvent.PaymentRefunded(
+                            bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), receipt.refund());
         }
     }
 
-    record Refunding(Captured captured, Asking asking) implements Pending {
-        @Override
-        public Bill bill() {
-            return captured.bill();
-        }
-
-        @Override
-        public Refunding asking(Asking next) {
-            return new Refunding(captured, next);
-        }
-
-        @Override
-        public Refunding cancelled() {
-            return this;
-        }
-
-        public Refunded refunded(String reference, Instant now) {
-            return new Refunded(
-                    bill(), captured.reference(), reference, captured.answer().next(now));
-        }
-    }
-
-    /** @param reference what the provider calls the refund */
-    record Refunded(Bill bill, String captureReference, String reference, Answer answer) implements Answered {
-        @Override
-        public PaymentEvent event() {
-            return new PaymentRefunded(bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), reference);
-        }
-    }
-
-    /** The provider refused to give the money back. The order stays unsettled until somebody sees to it. */
-    record RefundFailed(Captured captured, Instant since) implements Billed {
-        @Override
-        public Bill bill() {
-            return captured.bill();
-        }
-    }
+    /**
+     * What the order was told, by the provider's references.
+     *
+     * @param refund null until a cancellation is answered
+     */
+    record Receipt(String capture, @Nullable String refund, Answer answer) {}
 
     /**
      * The provider gave no certain answer for as long as it knows our key: asking again might move the money twice. Somebody
      * has to look at the provider's books.
      */
-    record Unresolved(Pending was, Instant since) implements Billed {
+    record Unresolved(Active was, Instant since) implements Billed {
         @Override
         public Bill bill() {
             return was.bill();

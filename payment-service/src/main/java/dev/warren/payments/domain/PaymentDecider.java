@@ -7,33 +7,34 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.messaging.Decision.Decided;
-import dev.warren.payments.domain.Payment.Answered;
 import dev.warren.payments.domain.Payment.Billed;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Declined;
-import dev.warren.payments.domain.Payment.Pending;
-import dev.warren.payments.domain.Payment.RefundFailed;
-import dev.warren.payments.domain.Payment.Refunding;
 import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.CallResult;
-import dev.warren.payments.domain.PaymentInput.CaptureDeclined;
-import dev.warren.payments.domain.PaymentInput.CaptureResult;
-import dev.warren.payments.domain.PaymentInput.CaptureSucceeded;
+import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
+import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.OrderNews;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
-import dev.warren.payments.domain.PaymentInput.RefundRefused;
-import dev.warren.payments.domain.PaymentInput.RefundResult;
-import dev.warren.payments.domain.PaymentInput.RefundSucceeded;
+import dev.warren.payments.domain.PaymentInput.RefundAnswered;
+import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RefundUnknown;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.domain.PaymentInput.Wish;
+import dev.warren.payments.provider.CaptureAnswer.Opened;
+import dev.warren.payments.provider.CaptureAnswer.Refused;
+import dev.warren.payments.provider.CaptureAnswer.Taken;
+import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,17 +44,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaymentDecider implements Decider<OrderId, Payment, PaymentInput, ProviderCall> {
 
-    private final ProviderTerms terms;
+    private final Captures captures;
+    private final Refunds refunds;
 
     public PaymentDecider(ProviderTerms terms) {
-        this.terms = terms;
+        this.captures = new Captures(terms);
+        this.refunds = new Refunds(terms);
     }
 
     @Override
     public PaymentInput hear(Object event, long sequence) {
         return switch (event) {
             case OrderEvent.PaymentRequested it ->
-                new PaymentRequested(it.orderId(), it.userId(), it.amount(), it.paymentMethod());
+                new PaymentRequested(
+                        it.orderId(),
+                        it.userId(),
+                        it.amount(),
+                        Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()));
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
                 throw new IllegalArgumentException("payment-service does not hear "
@@ -77,156 +84,106 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
         return switch (state) {
             case null ->
                 switch (input) {
-                    case PaymentRequested order -> capture(Bill.of(order, now), now);
-                    case OrderCancelled order -> become(new Tombstone(order.orderId(), now));
+                    case PaymentRequested order -> captures.begin(Bill.of(order, now), now);
+                    case OrderCancelled order -> Decision.become(new Tombstone(order.orderId(), now));
                     case CallResult result -> impossible(result, "there is no payment");
                     case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> notStuck(null, order);
+                    case Signalled stray -> ignore();
+                    case Wish wish -> refused(null, wish);
                 };
-            case Tombstone tombstone ->
+            case Tombstone it ->
                 switch (input) {
-                    case PaymentRequested order -> decline(Bill.of(order, now), PaymentRefusal.ORDER_CANCELLED, now);
+                    case PaymentRequested order ->
+                        Captures.answer(new Declined(
+                                Bill.of(order, now), null, PaymentRefusal.ORDER_CANCELLED, Answer.first(now)));
                     case OrderCancelled again -> ignore();
                     case CallResult result ->
                         impossible(result, "the order was cancelled before anything was asked for");
                     case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> notStuck(tombstone, order);
+                    case Signalled stray -> ignore();
+                    case Wish wish -> refused(it, wish);
                 };
             case Capturing it ->
                 switch (input) {
                     case PaymentRequested again -> ignore();
-                    case OrderCancelled order -> become(it.cancelled());
-                    case CaptureSucceeded result -> captured(it, result.reference(), now);
-                    case CaptureDeclined result -> decline(it.bill(), PaymentRefusal.DECLINED_BY_PROVIDER, now);
-                    case CaptureUnknown result -> backOff(it, now);
-                    case RefundResult result -> impossible(result, "nothing was captured yet");
-                    case DeadlinePassed due -> askAgain(it, now);
+                    case OrderCancelled order -> captures.askUnlessAsking(it.cancelled(), now);
+                    case CaptureAnswered result ->
+                        switch (result.answer()) {
+                            case Opened opened -> captures.opened(it, opened.reference(), now);
+                            case Waiting waiting -> captures.waiting(it, result.attempt(), waiting.stage(), now);
+                            case Taken taken -> refunds.captured(it, taken.reference(), now);
+                            case Refused refused -> Captures.declined(it, now);
+                        };
+                    case CaptureUnknown result -> captures.backOff(it, now);
+                    case RefundAnswered result -> impossible(result, "nothing was captured yet");
+                    case RefundUnknown result -> impossible(result, "nothing was captured yet");
+                    case DeadlinePassed due -> captures.askAgain(it, now);
+                    case Signalled news -> captures.askUnlessAsking(it, now);
                     case RetryAsked again -> ignore();
+                    case MethodChosen wish
+                    when Captures.takesAnother(it, now) -> captures.tryAnother(it, wish.method(), now);
+                    case MethodChosen wish ->
+                        wish.method().equals(it.attempt().method()) ? ignore() : refused(it, wish);
+                    case RefundAsked wish -> refused(it, wish);
+                };
+            case Declined it ->
+                switch (input) {
+                    case PaymentRequested again -> Captures.answer(it);
+                    case OrderCancelled again -> ignore();
+                    case CallResult late -> ignore();
+                    case DeadlinePassed late -> ignore();
+                    case Signalled late -> ignore();
+                    case Wish wish -> refused(it, wish);
                 };
             case Captured it ->
                 switch (input) {
-                    case PaymentRequested again -> say(it);
-                    case OrderCancelled order -> refund(it, now);
-                    case CaptureDeclined result -> impossible(result, "it was captured");
-                    case CaptureSucceeded duplicate -> ignore();
+                    case PaymentRequested again -> Refunds.answerAgain(it);
+                    case OrderCancelled order -> it.isCancelled() ? ignore() : refunds.cancel(it, now);
+                    case CaptureAnswered late ->
+                        late.answer() instanceof Refused ? impossible(late, "it was captured") : ignore();
                     case CaptureUnknown late -> ignore();
-                    case RefundResult result -> impossible(result, "no refund was asked for");
-                    case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> notStuck(it, order);
-                };
-            case Refunding it ->
-                switch (input) {
-                    case PaymentRequested again -> ignore();
-                    case OrderCancelled again -> ignore();
-                    case CaptureResult late -> ignore();
-                    case RefundSucceeded result -> say(it.refunded(result.reference(), now));
-                    case RefundRefused result -> become(new RefundFailed(it.captured(), now));
-                    case RefundUnknown result -> backOff(it, now);
-                    case DeadlinePassed due -> askAgain(it, now);
-                    case RetryAsked again -> ignore();
-                };
-            // Declined or refunded.
-            case Answered it ->
-                switch (input) {
-                    case PaymentRequested again -> say(it);
-                    case OrderCancelled again -> ignore();
-                    case CallResult late -> ignore();
-                    case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> notStuck(it, order);
-                };
-            case RefundFailed it ->
-                switch (input) {
-                    case PaymentRequested again -> ignore();
-                    case OrderCancelled again -> ignore();
-                    case CallResult late -> ignore();
-                    case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> refund(it.captured(), now);
+                    case RefundAnswered result -> refunds.learn(it, result.news(), now);
+                    case RefundUnknown result -> refunds.backOff(it, now);
+                    case DeadlinePassed due -> refunds.askAgain(it, now);
+                    case Signalled news -> news.isAboutReturns() ? refunds.look(it, now) : ignore();
+                    case RetryAsked wish
+                    when PaymentStatus.of(it) == PaymentStatus.REFUND_FAILED -> refunds.retry(it, now);
+                    case RetryAsked wish -> it.returns().has(RefundStatus.ASKED) ? ignore() : refused(it, wish);
+                    case MethodChosen wish -> refused(it, wish);
+                    case RefundAsked wish -> refunds.giveBack(it, wish, now);
                 };
             case Unresolved it ->
                 switch (input) {
                     case PaymentRequested again -> ignore();
-                    case OrderCancelled order -> become(it.cancelled());
+                    case OrderCancelled order -> Decision.become(it.cancelled());
                     case CaptureUnknown late -> ignore();
                     case RefundUnknown late -> ignore();
-                    case CaptureResult certain -> decide(it.was(), certain, now);
-                    case RefundResult certain -> decide(it.was(), certain, now);
+                    case CallResult certain -> decide(it.was(), certain, now);
                     case DeadlinePassed late -> ignore();
-                    case RetryAsked order -> askOnceMore(it, now);
+                    case Signalled news -> it.was() instanceof Captured ? decide(it.was(), news, now) : ignore();
+                    // Somebody answers for it that the provider still knows the key, or has never done it.
+                    case RetryAsked wish ->
+                        switch (it.was()) {
+                            case Capturing was -> captures.askAnew(was, now);
+                            case Captured was -> refunds.askAnew(was, now);
+                        };
+                    case Wish wish -> refused(it, wish);
                 };
         };
     }
 
-    private Decided<Payment, ProviderCall> capture(Bill bill, Instant now) {
-        return call(new Capturing(bill, false, Asking.first(now, terms)));
-    }
-
-    private Decided<Payment, ProviderCall> captured(Capturing it, String reference, Instant now) {
-        var captured = new Captured(it.bill(), reference, Answer.first(now));
-        return it.isCancelled() ? say(captured, refund(captured, now)) : say(captured);
-    }
-
-    private Decided<Payment, ProviderCall> refund(Captured it, Instant now) {
-        return call(new Refunding(it, Asking.first(now, terms)));
-    }
-
-    private static Decided<Payment, ProviderCall> decline(Bill bill, PaymentRefusal reason, Instant now) {
-        return say(new Declined(bill, reason, Answer.first(now)));
-    }
-
-    private Decided<Payment, ProviderCall> backOff(Pending it, Instant now) {
-        return become(it.asking(it.asking().afterUnknown(now, terms)));
-    }
-
-    /** A deadline that was read before the state moved on is no reason to ask. */
-    private Decision<Payment, ProviderCall> askAgain(Pending it, Instant now) {
-        if (now.isBefore(it.asking().deadline())) {
-            return ignore();
-        }
-        if (!now.isBefore(it.asking().validUntil(terms))) {
-            return become(new Unresolved(it, now));
-        }
-        return call(it.asking(it.asking().again(now, terms)));
-    }
-
-    /** Somebody answers for it that the provider still knows the key, or has never done it. */
-    private Decided<Payment, ProviderCall> askOnceMore(Unresolved it, Instant now) {
-        return call(it.was().asking(Asking.first(now, terms)));
-    }
-
-    private Decided<Payment, ProviderCall> call(Pending it) {
-        var validUntil = it.asking().validUntil(terms);
-        return become(it)
-                .perform(
-                        switch (it) {
-                            case Capturing capturing ->
-                                new ProviderCall.Capture(
-                                        it.orderId(),
-                                        it.bill().amount(),
-                                        it.bill().method(),
-                                        validUntil);
-                            case Refunding refunding ->
-                                new ProviderCall.Refund(
-                                        it.orderId(), refunding.captured().reference(), validUntil);
-                        });
-    }
-
-    /** Also says it again: a state that was stored has the sequence and the time with which it was said first. */
-    private static Decided<Payment, ProviderCall> say(Answered it) {
-        return say(it, become(it));
-    }
-
-    private static Decided<Payment, ProviderCall> say(Answered it, Decided<Payment, ProviderCall> decided) {
-        return decided.say(it.event(), it.answer().sequence(), it.answer().at());
-    }
-
-    private static Decided<Payment, ProviderCall> become(Payment next) {
-        return Decision.become(next);
-    }
-
-    private static Decision<Payment, ProviderCall> notStuck(@Nullable Payment it, RetryAsked order) {
-        return Decision.contradiction(
-                "the payment of order %s cannot be retried: it is %s, and only one that is UNRESOLVED or REFUND_FAILED can"
-                        .formatted(order.orderId(), it == null ? "not there" : PaymentStatus.of(it)));
+    private static Decision<Payment, ProviderCall> refused(@Nullable Payment it, Wish wish) {
+        Object status = it == null ? "not there" : PaymentStatus.of(it);
+        return Decision.contradiction("the payment of order " + wish.orderId()
+                + switch (wish) {
+                    case RetryAsked retry ->
+                        " cannot be retried: it is %s, and only one that is UNRESOLVED or REFUND_FAILED can"
+                                .formatted(status);
+                    case MethodChosen method ->
+                        " takes no other method: it is %s, and does not wait for one".formatted(status);
+                    case RefundAsked refund ->
+                        " cannot be refunded: it is %s, and only what was captured can".formatted(status);
+                });
     }
 
     private static Decision<Payment, ProviderCall> impossible(PaymentInput input, String because) {

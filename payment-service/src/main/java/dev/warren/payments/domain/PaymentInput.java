@@ -2,7 +2,11 @@ package dev.warren.payments.domain;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Returns;
+import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that can happen to the payment of an order. */
 public sealed interface PaymentInput {
@@ -24,27 +28,35 @@ public sealed interface PaymentInput {
     /** It is time to ask the provider again. */
     record DeadlinePassed(OrderId orderId) implements PaymentInput {}
 
+    /** The provider says that there is news, which is only a reason to ask it. */
+    record Signalled(OrderId orderId, boolean isAboutReturns) implements PaymentInput {}
+
+    /** What somebody wants, who waits for the answer. */
+    sealed interface Wish extends PaymentInput {}
+
     /** Somebody has looked at the provider's books and wants it asked again. */
-    record RetryAsked(OrderId orderId) implements PaymentInput {}
+    record RetryAsked(OrderId orderId) implements Wish {}
+
+    /** The customer's method was declined, and they have another. */
+    record MethodChosen(OrderId orderId, String method) implements Wish {}
+
+    /**
+     * @param key under which it is done once
+     * @param amount null for all that is left
+     */
+    record RefundAsked(OrderId orderId, UUID key, @Nullable Money amount) implements Wish {}
 
     /** What came of a {@link ProviderCall}. */
     sealed interface CallResult extends PaymentInput {}
 
-    sealed interface CaptureResult extends CallResult {}
-
-    record CaptureSucceeded(OrderId orderId, String reference) implements CaptureResult {}
-
-    record CaptureDeclined(OrderId orderId) implements CaptureResult {}
+    /** @param attempt about which it was asked */
+    record CaptureAnswered(OrderId orderId, int attempt, CaptureAnswer answer) implements CallResult {}
 
     /** No answer, or none that says whether money was taken. */
-    record CaptureUnknown(OrderId orderId) implements CaptureResult {}
+    record CaptureUnknown(OrderId orderId) implements CallResult {}
 
-    sealed interface RefundResult extends CallResult {}
-
-    record RefundSucceeded(OrderId orderId, String reference) implements RefundResult {}
-
-    record RefundRefused(OrderId orderId) implements RefundResult {}
+    record RefundAnswered(OrderId orderId, Returns news) implements CallResult {}
 
     /** No answer, or none that says whether money was given back. */
-    record RefundUnknown(OrderId orderId) implements RefundResult {}
+    record RefundUnknown(OrderId orderId) implements CallResult {}
 }

@@ -1,32 +1,32 @@
 package dev.warren.payments.domain;
 
 import dev.warren.events.OrderId;
+import dev.warren.payments.provider.Charge;
 import java.time.Instant;
 import org.joda.money.Money;
 
-/** What the provider is to do. Asking again is an equal call with an equal key, so the provider does it once. */
+/** What the provider is to do. Asking again is an equal call, which the provider does once. */
 public sealed interface ProviderCall {
 
     OrderId orderId();
 
-    /** The idempotency key: one per order and direction, whatever becomes of this service's memory. */
-    String key();
-
     /** When the provider may have forgotten the key; from then on the call must not be made. */
-    Instant validUntil();
+    default Instant validUntil() {
+        return Instant.MAX;
+    }
 
-    record Capture(OrderId orderId, Money amount, String method, Instant validUntil) implements ProviderCall {
+    record Capture(Charge charge, Instant validUntil) implements ProviderCall {
         @Override
-        public String key() {
-            return "capture-" + orderId;
+        public OrderId orderId() {
+            return charge.orderId();
         }
     }
 
-    /** Gives back all of a capture. */
-    record Refund(OrderId orderId, String captureReference, Instant validUntil) implements ProviderCall {
-        @Override
-        public String key() {
-            return "refund-" + orderId;
-        }
-    }
+    record Cancel(OrderId orderId, String reference, int attempt) implements ProviderCall {}
+
+    record GiveBack(OrderId orderId, String key, String captureReference, Money amount, Instant validUntil)
+            implements ProviderCall {}
+
+    /** @param after when the news came: a look that is under way since before may miss them */
+    record Look(OrderId orderId, String captureReference, Instant after) implements ProviderCall {}
 }

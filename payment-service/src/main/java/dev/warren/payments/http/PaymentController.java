@@ -2,6 +2,8 @@ package dev.warren.payments.http;
 
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
+import dev.warren.edge.idempotency.IdempotencyKeys;
+import dev.warren.edge.idempotency.KeyedOnce;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
@@ -9,39 +11,67 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentStep;
+import dev.warren.events.Provider;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.UnavailableException;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.PaymentInput.MethodChosen;
+import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.provider.OutcomeUnknownException;
+import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.provider.ProviderChoice;
 import dev.warren.payments.storage.PaymentSummary;
 import dev.warren.payments.storage.Payments;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.Put;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /** What became of payments. */
 @Controller("/payments")
-@Secured({Roles.CUSTOMER, Roles.OPERATOR})
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
-final class PaymentController {
+class PaymentController {
+    private final PaymentProvider provider;
+    private final Provider chosen;
 
     private final Payments payments;
     private final Commands<PaymentInput, Payment> commands;
 
-    PaymentController(Payments payments, Commands<PaymentInput, Payment> commands) {
+    PaymentController(
+            Payments payments,
+            Commands<PaymentInput, Payment> commands,
+            PaymentProvider provider,
+            ProviderChoice choice) {
+        this.provider = provider;
+        this.chosen = choice.provider();
         this.payments = payments;
         this.commands = commands;
     }
@@ -51,6 +81,17 @@ final class PaymentController {
     @UnlessKnown
     HttpResponse<PaymentSummary> payment(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         PaymentSummary payment = payment(id, caller);
+        boolean isOwner = caller.only().isPresent() || caller.equals(Caller.ANYBODY);
+        if (isOwner && payment.action() == PaymentStep.Action.AUTHENTICATE) {
+            try {
+                payment = provider.authentication(Objects.requireNonNull(payment.providerReference()))
+                        .map(payment::with)
+                        .orElse(payment);
+            } catch (OutcomeUnknownException e) {
+                throw new UnavailableException(
+                        "the provider does not tell where to authenticate", Duration.ofSeconds(2), e);
+            }
+        }
         return Conditional.answer(http, payment.version(), payment);
     }
 
@@ -62,7 +103,7 @@ final class PaymentController {
     /**
      * Has the provider asked again, with the same key, about a payment that nothing here could bring to an end; 409 if it is not such
      * a one. Whoever asks has made sure from the provider's books that it still knows the key, or has never done what it stands for:
-     * otherwise the money may move twice.
+     * otherwise the money may move twice. A refund that has failed is made anew.
      */
     @Post("/{id}/retry")
     @Consumes(MediaType.ALL)
@@ -75,10 +116,66 @@ final class PaymentController {
                 .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
     }
 
-    /** The caller's payments, or the one of an order: none as long as the order has not asked for it. */
-    @Get
-    Page<PaymentSummary> payments(@Nullable @QueryValue String orderId, PageRequest page, Caller caller)
+    /** @param paymentMethod in the provider's words */
+    @Introspected
+    record OtherMethod(
+            @NotNull(message = "must be present")
+            @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
+            String paymentMethod) {}
+
+    /** Pays with another method, after one was declined; five in all. */
+    @Put("/{id}/method")
+    @Secured({Roles.CUSTOMER, Roles.OPERATOR})
+    @ApiResponse(responseCode = "202", description = "the provider will be asked", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "it does not wait for another method")
+    CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
             throws SQLException {
+        return accepted(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod()));
+    }
+
+    /** @param amount all that is left, if it is left out */
+    @Introspected
+    record NewRefund(@Nullable Money amount) {}
+
+    /** Gives money back; under an idempotency key at most once. The order and its credit stay as they are. */
+    @Post("/{id}/refunds")
+    @Secured(Roles.OPERATOR)
+    @KeyedOnce
+    @ApiResponse(responseCode = "202", description = "the provider will be asked", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "409",
+            description = "so much is not left, it is disputed, or the key was used for another amount")
+    CompletionStage<HttpResponse<PaymentSummary>> refundPayment(
+            HttpRequest<?> http, String id, @Body NewRefund body, Caller caller) throws SQLException {
+        Optional.ofNullable(body.amount()).flatMap(chosen::refuses).ifPresent(rule -> {
+            throw ProblemException.invalid("amount", null, rule);
+        });
+        String key = IdempotencyKeys.of(http);
+        UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
+        return accepted(new RefundAsked(new OrderId(payment(id, caller).orderId()), once, body.amount()));
+    }
+
+    private CompletionStage<HttpResponse<PaymentSummary>> accepted(PaymentInput wish) {
+        return commands.submit(wish)
+                .thenApply(payment -> HttpResponse.accepted().body(PaymentSummary.of(payment)));
+    }
+
+    /**
+     * The caller's payments, or the one of an order: none as long as the order has not asked for it.
+     *
+     * @param needsSomebody only those that are UNRESOLVED, REFUND_FAILED or DISPUTED; not asked of an order's payment
+     */
+    @Get
+    Page<PaymentSummary> payments(
+            @Nullable @QueryValue String orderId,
+            @QueryValue(defaultValue = "false") boolean needsSomebody,
+            PageRequest page,
+            Caller caller)
+            throws SQLException {
+        if (needsSomebody && orderId == null) {
+            return Page.of(
+                    payments.needingSomebody(caller.only(), page.after(), page.limit() + 1), page, PaymentSummary::id);
+        }
         var rows = orderId == null
                 ? payments.page(caller.only(), page.after(), page.limit() + 1)
                 : payments.ofOrder(Ids.parse("orderId", orderId), caller.only()).stream()

@@ -3,6 +3,8 @@ package dev.warren.payments.http;
 import dev.warren.edge.security.Roles;
 import dev.warren.payments.provider.simulated.SimulatedProvider;
 import dev.warren.payments.provider.simulated.SimulatedProvider.Switches;
+import dev.warren.payments.provider.stripe.StripeEvents;
+import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The simulated provider's switches, for operators and tests. They hold for this instance until it ends. */
 @Controller("/simulated-provider")
 @Secured(Roles.OPERATOR)
+@Requires(missingBeans = StripeEvents.class)
 class SimulatedProviderController {
 
     private final SimulatedProvider provider;

@@ -1,52 +1,29 @@
 package dev.warren.payments.provider;
 
+import java.util.Optional;
 import org.joda.money.Money;
 
 /**
- * A payment provider. Each method blocks until the provider has answered or the adapter's own time-out has passed. Thread-safe.
+ * A payment provider. Each method blocks until the provider has answered or the adapter's own time-out has passed, and throws {@link
+ * OutcomeUnknownException} if nobody can tell what was done. Thread-safe.
  *
- * <p>Idempotent by key: however often and from wherever a key is sent, the money moves at most once and every certain answer is
- * the same. A key holds for 24 hours at least; it must not be sent for anything else.
+ * <p>However often and from wherever the same is asked, money moves at most once, and the answer tells how things stand by then. {@code
+ * ProviderContract} holds an adapter to that.
  */
 public interface PaymentProvider {
 
-    /**
-     * Takes money.
-     *
-     * @param method how the user pays, in the provider's words
-     * @throws OutcomeUnknownException if nobody can tell whether the money was taken; send the same key again
-     */
-    CaptureAnswer capture(String key, Money amount, String method);
+    /** Takes the money, or gets as far with that as it can. */
+    CaptureAnswer capture(Charge charge);
 
-    /**
-     * Gives back all of a capture.
-     *
-     * @param captureReference what the provider called the capture
-     * @throws OutcomeUnknownException if nobody can tell whether the money was given back; send the same key again
-     */
-    RefundAnswer refund(String key, String captureReference);
+    /** Makes sure that nothing is taken of what was {@link CaptureAnswer.Opened}, unless it is too late for that. */
+    CaptureAnswer cancel(String reference);
 
-    /** A certain answer to a capture. */
-    public sealed interface CaptureAnswer {
+    /** The URL at which the customer proves who they are, while the provider waits for that. It is a secret of theirs, and never stored. */
+    Optional<String> authentication(String reference);
 
-        /** @param reference what the provider calls the capture */
-        record Captured(String reference) implements CaptureAnswer {}
+    /** Gives back so much of a capture, once for each key. */
+    Refund refund(String key, String captureReference, Money amount);
 
-        /** Nothing was taken, and nothing will be under this key. */
-        record Declined() implements CaptureAnswer {}
-    }
-
-    /** A certain answer to a refund. */
-    public sealed interface RefundAnswer {
-
-        /** @param reference what the provider calls the refund */
-        record Refunded(String reference) implements RefundAnswer {}
-
-        /**
-         * The money stays taken, whatever is sent under this key.
-         *
-         * @param reason in the provider's words; no personal data
-         */
-        record Refused(String reason) implements RefundAnswer {}
-    }
+    /** What has become of a capture, also behind our back. Changes nothing. */
+    Returns look(String captureReference);
 }

@@ -14,6 +14,8 @@ import java.time.Duration;
  * @param longestBackOff the longest such pause
  * @param keysValidFor how long after the first call the same key may be used: well below the time for which the provider
  *     remembers it, which is 24 hours at most of them
+ * @param customerWait how long a customer may take to authenticate, or to choose another method; 1 s to 24 h
+ * @param bankWait how long a bank may take to settle a payment; 1 s to 60 d
  */
 @ConfigurationProperties("payments.provider")
 public record ProviderTerms(
@@ -21,7 +23,9 @@ public record ProviderTerms(
         @Bindable(defaultValue = "4s") Duration slack,
         @Bindable(defaultValue = "200ms") Duration firstBackOff,
         @Bindable(defaultValue = "30s") Duration longestBackOff,
-        @Bindable(defaultValue = "23h") Duration keysValidFor) {
+        @Bindable(defaultValue = "23h") Duration keysValidFor,
+        @Bindable(defaultValue = "15m") Duration customerWait,
+        @Bindable(defaultValue = "21d") Duration bankWait) {
 
     private static final int MOST_DOUBLINGS = 20;
 
@@ -31,6 +35,8 @@ public record ProviderTerms(
         Settings.between("payments.provider.first-back-off", firstBackOff, Duration.ofMillis(1), Duration.ofMinutes(1));
         Settings.between("payments.provider.longest-back-off", longestBackOff, firstBackOff, Duration.ofHours(1));
         Settings.between("payments.provider.keys-valid-for", keysValidFor, Duration.ofMinutes(1), Duration.ofDays(30));
+        Settings.between("payments.provider.customer-wait", customerWait, Duration.ofSeconds(1), Duration.ofHours(24));
+        Settings.between("payments.provider.bank-wait", bankWait, Duration.ofSeconds(1), Duration.ofDays(60));
     }
 
     /** How long a call may stay unanswered before it is made again. */

@@ -13,16 +13,16 @@ import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Bill;
 import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.Payment.Active;
 import dev.warren.payments.domain.Payment.Billed;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Declined;
-import dev.warren.payments.domain.Payment.RefundFailed;
-import dev.warren.payments.domain.Payment.Refunded;
-import dev.warren.payments.domain.Payment.Refunding;
+import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.SQLException;
 import java.util.function.Function;
 import org.joda.money.CurrencyUnit;
@@ -53,10 +53,8 @@ final class PaymentRows {
                     of("attempts", "int", PaymentRows::asking, Asking::attempts),
                     of("deadline", "timestamptz", PaymentRows::asking, Asking::deadline),
                     column("capture_reference", "text", PaymentRows::captureReference),
-                    column(
-                            "refund_reference",
-                            "text",
-                            it -> it instanceof Refunded refunded ? refunded.reference() : null),
+                    column("refund_reference", "text", PaymentRows::refundReference),
+                    column("details", "text", PaymentRows::details),
                     of("sequence", "bigint", PaymentRows::answer, Answer::sequence),
                     of("said_at", "timestamptz", PaymentRows::answer, Answer::at))
             .withSteps();
@@ -75,32 +73,47 @@ final class PaymentRows {
     }
 
     static Payment read(Row row) throws SQLException {
-        return switch (PaymentStatus.valueOf(row.text("status"))) {
+        return switch (row.constant(PaymentStatus.class, "status")) {
             case TOMBSTONE -> new Tombstone(new OrderId(row.id("order_id")), row.time("updated_at"));
-            case CAPTURING -> capturing(row);
-            case CAPTURED -> captured(row);
-            case DECLINED -> new Declined(bill(row), PaymentRefusal.valueOf(row.text("reason")), answer(row));
-            case REFUNDING -> refunding(row);
-            case REFUNDED ->
-                new Refunded(bill(row), row.text("capture_reference"), row.text("refund_reference"), answer(row));
-            case REFUND_FAILED -> new RefundFailed(captured(row), row.time("updated_at"));
+            case CAPTURING, AWAITING_CUSTOMER, SETTLING -> capturing(row);
+            case DECLINED ->
+                new Declined(
+                        bill(row),
+                        row.text("capture_reference"),
+                        row.constant(PaymentRefusal.class, "reason"),
+                        answer(row));
+            case CAPTURED, REFUNDING, REFUND_PENDING, REFUNDED, REFUND_FAILED, DISPUTED -> captured(row);
             case UNRESOLVED ->
                 new Unresolved(
-                        row.text("capture_reference") == null ? capturing(row) : refunding(row),
-                        row.time("updated_at"));
+                        row.text("capture_reference") == null ? capturing(row) : captured(row), row.time("updated_at"));
         };
     }
 
     private static Capturing capturing(Row row) throws SQLException {
-        return new Capturing(bill(row), row.flag("is_cancelled"), asking(row));
+        Bill bill = bill(row);
+        var details = Details.read(row.text("details"), Details.OfCapturing.usual(bill));
+        return new Capturing(
+                bill,
+                row.text("capture_reference"),
+                details.attempt(),
+                row.flag("is_cancelled"),
+                details.sequence(),
+                asking(row));
     }
 
     private static Captured captured(Row row) throws SQLException {
-        return new Captured(bill(row), row.text("capture_reference"), answer(row));
-    }
-
-    private static Refunding refunding(Row row) throws SQLException {
-        return new Refunding(captured(row), asking(row));
+        Bill bill = bill(row);
+        var receipt = new Receipt(row.text("capture_reference"), row.text("refund_reference"), answer(row));
+        var status = row.constant(PaymentStatus.class, "status");
+        var details = Details.read(row.text("details"), Details.OfCaptured.usual(bill, receipt, status));
+        return new Captured(
+                bill,
+                receipt,
+                details.returns(),
+                row.flag("is_cancelled"),
+                details.sequence(),
+                row.time("deadline") == null ? null : asking(row),
+                row.time(status == PaymentStatus.UNRESOLVED ? "asking_since" : "updated_at"));
     }
 
     private static Bill bill(Row row) throws SQLException {
@@ -121,63 +134,58 @@ final class PaymentRows {
         return new Answer(row.number("sequence"), row.time("said_at"));
     }
 
-    private static @Nullable String reason(Payment payment) {
+    /** What it was when it was given up; otherwise itself. */
+    static Payment known(Payment payment) {
+        return payment instanceof Unresolved it ? it.was() : payment;
+    }
+
+    static @Nullable String reason(Payment payment) {
         return switch (payment) {
             case Declined it -> it.reason().name();
-            case RefundFailed it -> "REFUND_REFUSED";
+            case Captured it -> it.returns().has(RefundStatus.FAILED) ? "REFUND_REFUSED" : null;
             case Unresolved it -> it.was() instanceof Capturing ? "CAPTURE_UNKNOWN" : "REFUND_UNKNOWN";
             case Tombstone it -> null;
             case Capturing it -> null;
-            case Captured it -> null;
-            case Refunding it -> null;
-            case Refunded it -> null;
         };
     }
 
     private static boolean isCancelled(Payment payment) {
-        return switch (payment) {
-            case Capturing it -> it.isCancelled();
-            case Unresolved it -> isCancelled(it.was());
-            case Tombstone it -> true;
-            case Refunding it -> true;
-            case Refunded it -> true;
-            case RefundFailed it -> true;
-            case Captured it -> false;
-            case Declined it -> false;
-        };
+        return known(payment) instanceof Active it ? it.isCancelled() : payment instanceof Tombstone;
     }
 
     private static @Nullable Asking asking(Payment payment) {
-        return switch (payment) {
-            case Payment.Pending it -> it.asking();
-            case Unresolved it -> it.was().asking();
-            case Tombstone it -> null;
-            case Payment.Answered it -> null;
-            case RefundFailed it -> null;
-        };
+        return known(payment) instanceof Active it ? it.asking() : null;
     }
 
     private static @Nullable Answer answer(Payment payment) {
+        return known(payment) instanceof Captured it
+                ? it.receipt().answer()
+                : payment instanceof Declined it ? it.answer() : null;
+    }
+
+    static @Nullable String captureReference(Payment payment) {
         return switch (payment) {
-            case Payment.Answered it -> it.answer();
-            case Refunding it -> it.captured().answer();
-            case RefundFailed it -> it.captured().answer();
-            case Unresolved it -> answer(it.was());
-            case Capturing it -> null;
+            case Capturing it -> it.reference();
+            case Captured it -> it.receipt().capture();
+            case Declined it -> it.reference();
+            case Unresolved it -> captureReference(it.was());
             case Tombstone it -> null;
         };
     }
 
-    private static @Nullable String captureReference(Payment payment) {
-        return switch (payment) {
-            case Captured it -> it.reference();
-            case Refunding it -> it.captured().reference();
-            case Refunded it -> it.captureReference();
-            case RefundFailed it -> it.captured().reference();
-            case Unresolved it -> captureReference(it.was());
-            case Tombstone it -> null;
-            case Capturing it -> null;
-            case Declined it -> null;
-        };
+    static @Nullable String refundReference(Payment payment) {
+        return known(payment) instanceof Captured it ? it.receipt().refund() : null;
+    }
+
+    private static @Nullable String details(Payment payment) {
+        if (known(payment) instanceof Captured it) {
+            return Details.write(
+                    Details.OfCaptured.of(it.bill(), it.returns(), it.sequence()),
+                    Details.OfCaptured.usual(it.bill(), it.receipt(), PaymentStatus.of(payment)));
+        }
+        return payment instanceof Capturing it
+                ? Details.write(
+                        new Details.OfCapturing(it.attempt(), it.sequence()), Details.OfCapturing.usual(it.bill()))
+                : null;
     }
 }

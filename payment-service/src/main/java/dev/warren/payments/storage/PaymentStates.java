@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.warren.events.OrderId;
 import dev.warren.messaging.States;
+import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
@@ -28,8 +29,12 @@ import java.util.UUID;
 public final class PaymentStates implements States<OrderId, Payment, PaymentInput> {
 
     private static final String DUE = """
-            select order_id from payments
-            where status in ('CAPTURING', 'REFUNDING') and deadline <= ? order by deadline limit ?""";
+            (select order_id, deadline from payments
+             where status in ('CAPTURING', 'REFUNDING') and deadline <= ? order by deadline limit ?)
+            union all
+            (select order_id, deadline from payments
+             where status not in ('CAPTURING', 'REFUNDING', 'UNRESOLVED') and deadline <= ? order by deadline limit ?)
+            order by deadline limit ?""";
 
     @Override
     public Map<OrderId, Payment> load(Connection transaction, Collection<PaymentInput> inputs) throws SQLException {
@@ -47,7 +52,15 @@ public final class PaymentStates implements States<OrderId, Payment, PaymentInpu
 
     @Override
     public List<PaymentInput> due(Connection connection, Instant now, int limit) throws SQLException {
-        return Sql.select(connection, DUE, row -> new DeadlinePassed(new OrderId(row.id("order_id"))), now, limit);
+        return Sql.select(
+                connection,
+                DUE,
+                row -> new DeadlinePassed(new OrderId(row.id("order_id"))),
+                now,
+                limit,
+                now,
+                limit,
+                limit);
     }
 
     @Override

@@ -1,8 +1,20 @@
 package dev.warren.payments.storage;
 
+import dev.warren.events.PaymentStep;
+import dev.warren.payments.domain.Attempt;
+import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.Payment.Billed;
+import dev.warren.payments.domain.Payment.Captured;
+import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Dispute;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Returns;
 import io.micronaut.core.annotation.Introspected;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param reason of a payment that was declined ({@code DECLINED_BY_PROVIDER}, {@code ORDER_CANCELLED}) or needs somebody
  *     ({@code REFUND_REFUSED}, {@code CAPTURE_UNKNOWN}, {@code REFUND_UNKNOWN}); otherwise null
  * @param providerReference what the provider calls the refund or, without one, the capture; null without either
- * @param updatedAt when it entered its status
+ * @param updatedAt when it entered its status, or a refund or a dispute did
+ * @param action what the customer has to do while it is {@code AWAITING_CUSTOMER}; otherwise null
+ * @param actionUrl where they authenticate: told to them alone, and only when they ask for this one payment; otherwise null
+ * @param until when the wait for customer or bank ends; otherwise null
  */
 @Introspected
 public record PaymentSummary(
@@ -25,10 +40,55 @@ public record PaymentSummary(
         @Nullable String reason,
         @Nullable String providerReference,
         Instant requestedAt,
-        Instant updatedAt) {
+        Instant updatedAt,
+        PaymentStep.@Nullable Action action,
+        @Nullable String actionUrl,
+        @Nullable Instant until,
+        List<Refund> refunds,
+        List<Dispute> disputes) {
 
-    /** Everything else about a payment follows from its status, and it enters none twice at the same time. */
+    public static PaymentSummary of(Payment payment) {
+        Bill bill = ((Billed) payment).bill();
+        Attempt attempt = payment instanceof Capturing it ? it.attempt() : Attempt.first(bill);
+        Returns returns = PaymentRows.known(payment) instanceof Captured it ? it.returns() : Returns.NONE;
+        String refund = PaymentRows.refundReference(payment);
+        return new PaymentSummary(
+                bill.paymentId().value(),
+                bill.orderId().value(),
+                bill.userId().value(),
+                bill.amount(),
+                PaymentStatus.of(payment),
+                PaymentRows.reason(payment),
+                refund == null ? PaymentRows.captureReference(payment) : refund,
+                bill.requestedAt(),
+                payment.since(),
+                attempt.stage().action(),
+                null,
+                attempt.until(),
+                returns.refunds(),
+                returns.disputes());
+    }
+
+    public PaymentSummary with(String url) {
+        return new PaymentSummary(
+                id,
+                orderId,
+                userId,
+                amount,
+                status,
+                reason,
+                providerReference,
+                requestedAt,
+                updatedAt,
+                action,
+                url,
+                until,
+                refunds,
+                disputes);
+    }
+
+    /** Several refunds can change within a millisecond. */
     public String version() {
-        return status + "-" + updatedAt.toEpochMilli();
+        return status + "-" + UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8));
     }
 }

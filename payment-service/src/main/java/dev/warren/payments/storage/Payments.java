@@ -1,8 +1,5 @@
 package dev.warren.payments.storage;
 
-import dev.warren.messaging.database.Row;
-import dev.warren.messaging.database.Sql;
-import dev.warren.payments.domain.PaymentStatus;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -10,17 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.joda.money.CurrencyUnit;
-import org.joda.money.Money;
 
 /** The payments as people read them, newest first. Every method blocks on the database; thread-safe. */
 @Singleton
 public final class Payments {
-
-    private static final String SELECT = """
-            select payment_id, order_id, user_id, amount_minor, currency, status, reason,
-                   coalesce(refund_reference, capture_reference) as provider_reference, requested_at, updated_at
-            from payments where\s""";
 
     private static final String BY_ID = "payment_id = ?";
 
@@ -30,6 +20,8 @@ public final class Payments {
 
     private static final String STUCK = "status in ('REFUND_FAILED', 'UNRESOLVED') order by payment_id limit ?";
 
+    private static final String NEEDS_SOMEBODY =
+            "(status in ('REFUND_FAILED', 'UNRESOLVED') or status = 'DISPUTED' and deadline is not null) and ";
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
@@ -53,6 +45,18 @@ public final class Payments {
         return query(owner, PAGE, below.orElse(ABOVE_ALL), limit);
     }
 
+    /** A page of those that are stuck or disputed. */
+    public List<PaymentSummary> needingSomebody(Optional<UUID> owner, Optional<UUID> below, int limit)
+            throws SQLException {
+        return query(owner, NEEDS_SOMEBODY + PAGE, below.orElse(ABOVE_ALL), limit);
+    }
+
+    /** By what the provider calls its capture, or the refund of its cancellation. */
+    public Optional<PaymentSummary> withReference(String reference) throws SQLException {
+        return query(Optional.empty(), "capture_reference = ? or refund_reference = ?", reference, reference).stream()
+                .findFirst();
+    }
+
     /** Payments that only somebody can bring to an end, oldest first. */
     public List<PaymentSummary> stuck(int limit) throws SQLException {
         return query(Optional.empty(), STUCK, limit);
@@ -62,23 +66,10 @@ public final class Payments {
             throws SQLException {
         var all = new ArrayList<>(List.of(parameters));
         owner.ifPresent(all::addFirst);
-        return Sql.select(
-                database,
-                SELECT + (owner.isPresent() ? "user_id = ? and " : "") + conditions,
-                Payments::summary,
-                all.toArray());
-    }
-
-    private static PaymentSummary summary(Row row) throws SQLException {
-        return new PaymentSummary(
-                row.id("payment_id"),
-                row.id("order_id"),
-                row.id("user_id"),
-                Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")),
-                PaymentStatus.valueOf(row.text("status")),
-                row.text("reason"),
-                row.text("provider_reference"),
-                row.time("requested_at"),
-                row.time("updated_at"));
+        return PaymentRows.TABLE
+                .select(database, (owner.isPresent() ? "user_id = ? and " : "") + conditions, all.toArray())
+                .stream()
+                .map(PaymentSummary::of)
+                .toList();
     }
 }

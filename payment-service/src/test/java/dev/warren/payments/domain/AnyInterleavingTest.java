@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.events.PaymentEvent.PaymentCaptured;
 import dev.warren.events.PaymentEvent.PaymentDeclined;
 import dev.warren.events.PaymentEvent.PaymentRefunded;
+import dev.warren.events.PaymentStep;
 import dev.warren.messaging.Said;
 import dev.warren.payments.ForgetfulProvider.Trouble;
-import dev.warren.payments.domain.Payment.Captured;
-import dev.warren.payments.domain.Payment.Declined;
-import dev.warren.payments.domain.Payment.Pending;
-import dev.warren.payments.domain.Payment.RefundFailed;
-import dev.warren.payments.domain.Payment.Refunded;
-import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentWorld.Step;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -37,7 +33,7 @@ class AnyInterleavingTest {
         assertThat(held(world)).as("what the provider holds").isEqualTo(expected(world));
         assertThat(world.isCancelled() && held(world) > 0)
                 .as("a cancelled order that is paid")
-                .isEqualTo(world.payment() instanceof RefundFailed);
+                .isEqualTo(status(world.payment()) == PaymentStatus.REFUND_FAILED);
         assertThat(world.said().stream().map(Said::sequence))
                 .as("sequences")
                 .containsExactlyElementsOf(
@@ -72,28 +68,21 @@ class AnyInterleavingTest {
 
     /** In totals of the order. */
     private static int expected(PaymentWorld world) {
-        return switch (world.payment()) {
-            case null -> 0;
-            case Tombstone it -> 0;
-            case Captured it -> 1;
-            case Declined it -> 0;
-            case Refunded it -> 0;
-            case RefundFailed it -> 1;
-            case Pending it -> throw new AssertionError("still waiting for the provider");
-            case Unresolved it -> throw new AssertionError("given up");
-        };
+        return Set.of(PaymentStatus.CAPTURED, PaymentStatus.REFUND_FAILED).contains(status(world.payment())) ? 1 : 0;
+    }
+
+    private static PaymentStatus status(Payment payment) {
+        return payment == null ? PaymentStatus.TOMBSTONE : PaymentStatus.of(payment);
     }
 
     private static List<Class<?>> events(Payment payment) {
-        return switch (payment) {
-            case null -> List.of();
-            case Tombstone it -> List.of();
-            case Captured it -> List.of(PaymentCaptured.class);
-            case Declined it -> List.of(PaymentDeclined.class);
-            case Refunded it -> List.of(PaymentCaptured.class, PaymentRefunded.class);
-            case RefundFailed it -> List.of(PaymentCaptured.class);
-            case Pending it -> throw new AssertionError("still waiting for the provider");
-            case Unresolved it -> throw new AssertionError("given up");
+        return switch (status(payment)) {
+            case TOMBSTONE -> List.of();
+            case CAPTURED -> List.of(PaymentCaptured.class);
+            case DECLINED -> List.of(PaymentDeclined.class);
+            case REFUNDED -> List.of(PaymentCaptured.class, PaymentRefunded.class);
+            case REFUND_FAILED -> List.of(PaymentCaptured.class, PaymentStep.RefundFailed.class);
+            default -> throw new AssertionError("not at its end: " + payment);
         };
     }
 

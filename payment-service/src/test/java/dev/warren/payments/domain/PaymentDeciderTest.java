@@ -26,18 +26,30 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.PaymentEvent.PaymentCaptured;
 import dev.warren.events.PaymentId;
+import dev.warren.events.PaymentStep;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Said;
+import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Unresolved;
-import dev.warren.payments.domain.PaymentInput.CaptureSucceeded;
+import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
+import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
+import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundUnknown;
+import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.domain.ProviderCall.Capture;
-import dev.warren.payments.domain.ProviderCall.Refund;
+import dev.warren.payments.domain.ProviderCall.GiveBack;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.CaptureAnswer.Stage;
+import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import java.time.Duration;
+import java.util.List;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +57,8 @@ import org.junit.jupiter.api.Test;
 class PaymentDeciderTest {
 
     private static final PaymentId PAYMENT = aBill().paymentId();
-    private static final Capture THE_CAPTURE = new Capture(ORDER, TOTAL, "pm_card_visa", KEYS_VALID_UNTIL);
+    private static final Capture THE_CAPTURE =
+            new Capture(new Charge(ORDER, USER, TOTAL, "pm_card_visa", 1, null), KEYS_VALID_UNTIL);
     private static final Said CAPTURED_LATER =
             new Said(new PaymentCaptured(PAYMENT, ORDER, USER, TOTAL, "capture-reference"), 1, LATER);
 
@@ -99,9 +112,10 @@ class PaymentDeciderTest {
     @Test
     void an_answer_that_comes_after_all_resolves_a_payment_even_if_its_order_was_cancelled() {
         given(aCaptureThatNobodyAnswered().cancelled())
-                .when(new CaptureSucceeded(ORDER, "capture-reference"))
+                .when(Fixtures.capture(new CaptureAnswer.Taken("capture-reference")))
                 .says(CAPTURED_LATER)
-                .asksFor(new Refund(ORDER, "capture-reference", LATER.plus(Duration.ofHours(23))));
+                .asksFor(new GiveBack(
+                        ORDER, "refund-" + ORDER, "capture-reference", TOTAL, LATER.plus(Duration.ofHours(23))));
     }
 
     @Test
@@ -112,7 +126,7 @@ class PaymentDeciderTest {
         given(aPaymentBeingRefunded())
                 .when(DEADLINE)
                 .becomes(aPaymentBeingRefunded().asking(new Asking(START, 0, LATER.plusSeconds(12))))
-                .asksFor(new Refund(ORDER, "capture-reference", KEYS_VALID_UNTIL));
+                .asksFor(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL));
     }
 
     @Test
@@ -128,7 +142,7 @@ class PaymentDeciderTest {
         given(aRefundedPayment())
                 .when(REQUESTED)
                 .becomes(aRefundedPayment())
-                .says(new Said(aRefundedPayment().event(), 2, START));
+                .says(new Said(((Payment.Captured) aRefundedPayment()).event(), 2, START));
     }
 
     @Test
@@ -150,10 +164,43 @@ class PaymentDeciderTest {
     }
 
     @Test
-    void calls_have_one_key_per_order_and_direction() {
-        assertThat(THE_CAPTURE.key()).isEqualTo("capture-019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071");
-        assertThat(new Refund(ORDER, "capture-reference", LATER).key())
-                .isEqualTo("refund-019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071");
+    void a_capture_has_one_key_for_each_order() {
+        assertThat(THE_CAPTURE.charge().key()).isEqualTo("capture-019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071");
+    }
+
+    @Test
+    void what_has_a_reference_is_looked_up_however_late() {
+        assertThat(given(Fixtures.aPaymentWaitingFor(Stage.BANK))
+                        .when(DEADLINE, START.plus(Duration.ofDays(40)))
+                        .outcome())
+                .isEqualTo("SETTLING, calls Capture");
+    }
+
+    @Test
+    void a_customer_who_does_nothing_has_the_payment_cancelled() {
+        for (var stage : List.of(Stage.AUTHENTICATION, Stage.ANOTHER_METHOD)) {
+            given(Fixtures.aPaymentWaitingFor(stage))
+                    .when(DEADLINE, START.plus(TERMS.customerWait()))
+                    .asksFor(new ProviderCall.Cancel(ORDER, "capture-reference", 1));
+        }
+    }
+
+    @Test
+    void an_old_decline_is_not_held_against_the_next_card_and_the_fifth_is_the_last() {
+        var declined = new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD);
+        var payment =
+                Fixtures.after(Fixtures.aPaymentWaitingFor(Stage.ANOTHER_METHOD), new MethodChosen(ORDER, "pm_2"));
+        given(payment).when(Fixtures.capture(declined)).isIgnored();
+
+        for (int card = 2; card < 5; card++) {
+            payment = Fixtures.after(
+                    payment, new CaptureAnswered(ORDER, card, declined), new MethodChosen(ORDER, "pm_next"));
+        }
+
+        given(payment)
+                .when(new CaptureAnswered(ORDER, 5, declined))
+                .saysNothing()
+                .asksFor(new ProviderCall.Cancel(ORDER, "capture-reference", 5));
     }
 
     @Test
@@ -166,5 +213,28 @@ class PaymentDeciderTest {
         assertThatThrownBy(() -> decider.hear(new OrderEvent.OrderConfirmed(ORDER, USER, TOTAL), 3))
                 .hasMessage("payment-service does not hear OrderConfirmed:"
                         + " it hears PaymentRequested and OrderCancelled");
+    }
+
+    @Test
+    void a_failed_refund_is_not_retried_once_the_provider_shows_it_or_its_like_as_made() {
+        var part = Money.parse("EUR 10");
+        var failed = Fixtures.after(
+                aCapturedPayment(),
+                new RefundAnswered(ORDER, Returns.of(new Refund("ours", part, RefundStatus.FAILED, null))));
+
+        for (String key : List.of("ours", "by hand")) {
+            var made = Fixtures.after(
+                    failed,
+                    new RefundAnswered(ORDER, Returns.of(new Refund(key, part, RefundStatus.SUCCEEDED, "re_1"))));
+            assertThat(given(made).when(new RetryAsked(ORDER)).outcome()).isEqualTo("impossible");
+        }
+    }
+
+    @Test
+    void a_cancelled_order_is_refunded_when_its_lost_dispute_is_won_after_all() {
+        var lost = Fixtures.after(Fixtures.aDisputedPayment(), CANCELLED, Fixtures.dispute(PaymentStep.Outcome.LOST));
+
+        assertThat(given(lost).when(Fixtures.dispute(PaymentStep.Outcome.WON)).outcome())
+                .isEqualTo("REFUNDING, says DisputeClosed 5, calls GiveBack");
     }
 }

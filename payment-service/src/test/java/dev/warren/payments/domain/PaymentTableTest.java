@@ -3,18 +3,21 @@ package dev.warren.payments.domain;
 import static dev.warren.payments.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.events.PaymentStep;
 import dev.warren.payments.Fixtures;
-import dev.warren.payments.domain.PaymentInput.CaptureDeclined;
-import dev.warren.payments.domain.PaymentInput.CaptureSucceeded;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
-import dev.warren.payments.domain.PaymentInput.RefundRefused;
-import dev.warren.payments.domain.PaymentInput.RefundSucceeded;
+import dev.warren.payments.domain.PaymentInput.MethodChosen;
+import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RefundUnknown;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.CaptureAnswer.Stage;
+import dev.warren.payments.provider.Refund.RefundStatus;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The whole payment table: every state with every input. */
+/** The payment table, cell by cell. */
 class PaymentTableTest {
 
     @ParameterizedTest(name = "{0} + {1} = {2}")
@@ -51,7 +54,7 @@ class PaymentTableTest {
             capturing               | retry            | ignore
             capturing cancelled     | requested        | ignore
             capturing cancelled     | cancelled        | CAPTURING
-            capturing cancelled     | captured         | REFUNDING, says PaymentCaptured 1, calls Refund
+            capturing cancelled     | captured         | REFUNDING, says PaymentCaptured 1, calls GiveBack
             capturing cancelled     | declined         | DECLINED, says PaymentDeclined 1
             capturing cancelled     | capture unknown  | CAPTURING
             capturing cancelled     | refunded         | impossible
@@ -60,32 +63,32 @@ class PaymentTableTest {
             capturing cancelled     | deadline         | CAPTURING, calls Capture
             capturing cancelled     | retry            | ignore
             captured                | requested        | CAPTURED, says PaymentCaptured 1
-            captured                | cancelled        | REFUNDING, calls Refund
+            captured                | cancelled        | REFUNDING, calls GiveBack
             captured                | captured         | ignore
             captured                | declined         | impossible
             captured                | capture unknown  | ignore
-            captured                | refunded         | impossible
-            captured                | refused          | impossible
-            captured                | refund unknown   | impossible
+            captured                | refunded         | REFUNDED
+            captured                | refused          | REFUND_FAILED, says RefundFailed 2
+            captured                | refund unknown   | ignore
             captured                | deadline         | ignore
             captured                | retry            | impossible
             refunding               | requested        | ignore
             refunding               | cancelled        | ignore
             refunding               | captured         | ignore
-            refunding               | declined         | ignore
+            refunding               | declined         | impossible
             refunding               | capture unknown  | ignore
             refunding               | refunded         | REFUNDED, says PaymentRefunded 2
-            refunding               | refused          | REFUND_FAILED
+            refunding               | refused          | REFUND_FAILED, says RefundFailed 2
             refunding               | refund unknown   | REFUNDING
-            refunding               | deadline         | REFUNDING, calls Refund
+            refunding               | deadline         | REFUNDING, calls GiveBack
             refunding               | retry            | ignore
             refunded                | requested        | REFUNDED, says PaymentRefunded 2
             refunded                | cancelled        | ignore
             refunded                | captured         | ignore
-            refunded                | declined         | ignore
+            refunded                | declined         | impossible
             refunded                | capture unknown  | ignore
-            refunded                | refunded         | ignore
-            refunded                | refused          | ignore
+            refunded                | refunded         | REFUNDED
+            refunded                | refused          | REFUND_FAILED, says RefundFailed 3
             refunded                | refund unknown   | ignore
             refunded                | deadline         | ignore
             refunded                | retry            | impossible
@@ -102,13 +105,13 @@ class PaymentTableTest {
             refund failed           | requested        | ignore
             refund failed           | cancelled        | ignore
             refund failed           | captured         | ignore
-            refund failed           | declined         | ignore
+            refund failed           | declined         | impossible
             refund failed           | capture unknown  | ignore
-            refund failed           | refunded         | ignore
-            refund failed           | refused          | ignore
+            refund failed           | refunded         | REFUND_FAILED
+            refund failed           | refused          | REFUND_FAILED
             refund failed           | refund unknown   | ignore
             refund failed           | deadline         | ignore
-            refund failed           | retry            | REFUNDING, calls Refund
+            refund failed           | retry            | REFUNDING, calls GiveBack
             capture unresolved      | requested        | ignore
             capture unresolved      | cancelled        | UNRESOLVED
             capture unresolved      | captured         | CAPTURED, says PaymentCaptured 1
@@ -122,13 +125,48 @@ class PaymentTableTest {
             refund unresolved       | requested        | ignore
             refund unresolved       | cancelled        | UNRESOLVED
             refund unresolved       | captured         | ignore
-            refund unresolved       | declined         | ignore
+            refund unresolved       | declined         | impossible
             refund unresolved       | capture unknown  | ignore
             refund unresolved       | refunded         | REFUNDED, says PaymentRefunded 2
-            refund unresolved       | refused          | REFUND_FAILED
+            refund unresolved       | refused          | REFUND_FAILED, says RefundFailed 2
             refund unresolved       | refund unknown   | ignore
             refund unresolved       | deadline         | ignore
-            refund unresolved       | retry            | REFUNDING, calls Refund
+            refund unresolved       | retry            | REFUNDING, calls GiveBack
+            capturing               | opened           | CAPTURING, calls Capture
+            capturing               | signal           | CAPTURING
+            capturing               | other method     | impossible
+            capturing               | refund wish      | impossible
+            capturing cancelled     | opened           | CAPTURING, calls Cancel
+            authenticating          | opened           | ignore
+            authenticating          | signal           | AWAITING_CUSTOMER, calls Capture
+            authenticating          | deadline         | AWAITING_CUSTOMER, calls Capture
+            authenticating          | cancelled        | AWAITING_CUSTOMER, calls Cancel
+            authenticating          | captured         | CAPTURED, says PaymentCaptured 2
+            authenticating          | declined         | DECLINED, says PaymentDeclined 2
+            authenticating          | needs method     | AWAITING_CUSTOMER, says ActionRequired 2
+            authenticating          | with the bank    | SETTLING, says PaymentSettling 2
+            authenticating          | other method     | impossible
+            choosing                | signal           | AWAITING_CUSTOMER
+            choosing                | with the bank    | AWAITING_CUSTOMER
+            choosing                | other method     | CAPTURING, calls Capture
+            choosing                | cancelled        | AWAITING_CUSTOMER, calls Cancel
+            settling                | with the bank    | SETTLING
+            settling                | needs method     | AWAITING_CUSTOMER, says ActionRequired 2
+            settling                | cancelled        | SETTLING, calls Cancel
+            captured                | signal           | CAPTURED, calls Look
+            captured                | refund wish      | REFUNDING, calls GiveBack
+            captured                | disputed         | DISPUTED, says PaymentDisputed 2
+            refunding               | pending          | REFUND_PENDING
+            refunded                | pending          | REFUNDED
+            refunded                | refund wish      | impossible
+            refund failed           | refund wish      | impossible
+            disputed                | refund wish      | impossible
+            disputed                | cancelled        | DISPUTED
+            disputed                | deadline         | DISPUTED, calls Look
+            disputed                | won              | CAPTURED, says DisputeClosed 3
+            disputed                | lost             | REFUNDED, says DisputeClosed 3
+            disputed cancelled      | won              | REFUNDING, says DisputeClosed 3, calls GiveBack
+            disputed cancelled      | lost             | REFUNDED, says DisputeClosed 3
             """)
     void every_state_with_every_input(String state, String input, String outcome) {
         assertThat(Story.given(state(state)).when(input(input)).outcome()).isEqualTo(outcome);
@@ -137,6 +175,11 @@ class PaymentTableTest {
     private static Payment state(String name) {
         return switch (name) {
             case "none" -> null;
+            case "authenticating" -> Fixtures.aPaymentWaitingFor(Stage.AUTHENTICATION);
+            case "choosing" -> Fixtures.aPaymentWaitingFor(Stage.ANOTHER_METHOD);
+            case "settling" -> Fixtures.aPaymentWaitingFor(Stage.BANK);
+            case "disputed" -> Fixtures.aDisputedPayment();
+            case "disputed cancelled" -> Fixtures.after(Fixtures.aDisputedPayment(), Fixtures.CANCELLED);
             case "tombstone" -> Fixtures.anOrderCancelledBeforeItsPayment();
             case "capturing" -> Fixtures.aPaymentBeingCaptured();
             case "capturing cancelled" -> Fixtures.aPaymentBeingCapturedForACancelledOrder();
@@ -155,11 +198,21 @@ class PaymentTableTest {
         return switch (name) {
             case "requested" -> Fixtures.REQUESTED;
             case "cancelled" -> Fixtures.CANCELLED;
-            case "captured" -> new CaptureSucceeded(ORDER, "capture-reference");
-            case "declined" -> new CaptureDeclined(ORDER);
+            case "captured" -> Fixtures.capture(new CaptureAnswer.Taken("capture-reference"));
+            case "declined" -> Fixtures.capture(new CaptureAnswer.Refused());
             case "capture unknown" -> new CaptureUnknown(ORDER);
-            case "refunded" -> new RefundSucceeded(ORDER, "refund-reference");
-            case "refused" -> new RefundRefused(ORDER);
+            case "refunded" -> Fixtures.refund(RefundStatus.SUCCEEDED);
+            case "refused" -> Fixtures.refund(RefundStatus.FAILED);
+            case "pending" -> Fixtures.refund(RefundStatus.PENDING);
+            case "opened" -> Fixtures.capture(new CaptureAnswer.Opened("another"));
+            case "needs method" -> Fixtures.capture(new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD));
+            case "with the bank" -> Fixtures.capture(new CaptureAnswer.Waiting(Stage.BANK));
+            case "signal" -> new Signalled(ORDER, true);
+            case "other method" -> new MethodChosen(ORDER, "pm_other");
+            case "refund wish" -> new RefundAsked(ORDER, ORDER.value(), null);
+            case "disputed" -> Fixtures.dispute(null);
+            case "won" -> Fixtures.dispute(PaymentStep.Outcome.WON);
+            case "lost" -> Fixtures.dispute(PaymentStep.Outcome.LOST);
             case "refund unknown" -> new RefundUnknown(ORDER);
             case "deadline" -> Fixtures.DEADLINE;
             case "retry" -> new RetryAsked(ORDER);

@@ -10,7 +10,6 @@ import dev.warren.payments.Fixtures;
 import dev.warren.payments.ForgetfulProvider;
 import dev.warren.payments.ForgetfulProvider.Trouble;
 import dev.warren.payments.ProviderCalls;
-import dev.warren.payments.domain.Payment.Pending;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,10 +77,8 @@ final class PaymentWorld {
 
     /** The provider answers from now on, and every deadline passes in time. */
     void calmsDown() {
-        for (int i = 0; i < ENOUGH && payment instanceof Pending pending; i++) {
-            now = now.isAfter(pending.asking().deadline())
-                    ? now
-                    : pending.asking().deadline();
+        for (int i = 0; i < ENOUGH && payment != null && payment.deadline() != null; i++) {
+            now = now.isAfter(payment.deadline()) ? now : payment.deadline();
             int before = asked.size();
             input(Fixtures.DEADLINE);
             if (asked.size() > before) {

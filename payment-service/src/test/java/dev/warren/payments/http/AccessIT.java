@@ -38,8 +38,12 @@ class AccessIT {
 
         assertThat(new AccessMatrix(service.uri(), owners)
                         .ownList("GET /payments")
+                        .andSupport()
                         .ownFilter("GET /payments?orderId=" + adasOrder)
                         .owners("GET /payments/{id}", 200, null)
+                        .andSupport()
+                        .owners("PUT /payments/{id}/method", 409, "{\"paymentMethod\":\"pm_other\"}")
+                        .operators("POST /payments/{id}/refunds", "{}")
                         .operators("POST /payments/{id}/retry", "")
                         .operators("GET /simulated-provider", null)
                         .operators("PUT /simulated-provider", "{}")

@@ -63,7 +63,8 @@ class PaymentsHttpIT {
         assertThat(page).hasToString("""
                 {"items":[{"id":"%s","orderId":"%s","userId":"%s","amount":{"amount":"42.50","currency":"EUR"},\
                 "status":"CAPTURED","reason":null,"providerReference":"%s",\
-                "requestedAt":"%s","updatedAt":"%s"}],"nextCursor":null}""".formatted(
+                "requestedAt":"%s","updatedAt":"%s",\
+                "action":null,"actionUrl":null,"until":null,"refunds":[],"disputes":[]}],"nextCursor":null}""".formatted(
                         payment.get("id").asText(),
                         orders.getFirst(),
                         Fixtures.USER,

@@ -9,12 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.events.OrderId;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
+import dev.warren.messaging.database.Sql;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
+import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.provider.CaptureAnswer.Stage;
+import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -49,6 +53,11 @@ class PaymentStatesIT {
                 Fixtures.aPaymentBeingCapturedForACancelledOrder(),
                 Fixtures.aPaymentBeingCaptured().asking(new Asking(START, 7, LATER)),
                 Fixtures.aCapturedPayment(),
+                Fixtures.aPaymentWaitingFor(Stage.AUTHENTICATION),
+                Fixtures.aPaymentWaitingFor(Stage.BANK),
+                Fixtures.aDisputedPayment(),
+                Fixtures.after(
+                        Fixtures.aRefundedPayment(), Fixtures.refund(RefundStatus.FAILED), new RetryAsked(ORDER)),
                 Fixtures.aDeclinedPayment(),
                 Fixtures.aPaymentBeingRefunded(),
                 Fixtures.aRefundedPayment(),
@@ -89,6 +98,21 @@ class PaymentStatesIT {
         assertThat(states.due(connection, LATER, 1)).containsExactly(new DeadlinePassed(late));
         assertThat(states.steps(connection, states.due(connection, LATER, 10)))
                 .isEqualTo(Map.of(new DeadlinePassed(late), STEP));
+    }
+
+    @Test
+    void the_usual_way_is_stored_as_earlier_releases_read_it() throws SQLException {
+        Payment before = null;
+        for (var it : List.of(
+                Fixtures.aPaymentBeingCaptured(),
+                Fixtures.aCapturedPayment(),
+                Fixtures.aPaymentBeingRefunded(),
+                Fixtures.aRefundedPayment())) {
+            save(new Change<>(before, it));
+            before = it;
+            assertThat(Sql.select(connection, "select details from payments", row -> row.text("details")))
+                    .containsOnlyNulls();
+        }
     }
 
     private static Capturing capturingUntil(Instant deadline, OrderId order) {

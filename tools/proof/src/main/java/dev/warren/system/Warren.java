@@ -12,6 +12,8 @@ import dev.warren.system.launcher.DemoCommand;
 import dev.warren.system.launcher.Down;
 import dev.warren.system.launcher.LogsCommand;
 import dev.warren.system.launcher.NewCommand;
+import dev.warren.system.launcher.OrdersCommand;
+import dev.warren.system.launcher.PricesCommand;
 import dev.warren.system.launcher.RecordCommand;
 import dev.warren.system.launcher.ReplayCommand;
 import dev.warren.system.launcher.Status;
@@ -46,6 +48,8 @@ import picocli.CommandLine.Model.OptionSpec;
             CheckCommand.class,
             BenchCommand.class,
             ContestCommand.class,
+            OrdersCommand.class,
+            PricesCommand.class,
             DeadLettersCommand.class,
             RecordCommand.class,
             ReplayCommand.class,

@@ -135,6 +135,7 @@ class UserController {
 
     /** One user, with what is left of the credit. */
     @Get("/{id}")
+    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
     @UnlessKnown
     @ApiResponse(responseCode = "410", description = "the user was erased")
     @ExecuteOn(TaskExecutors.BLOCKING)

@@ -147,10 +147,9 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
         UserRows.TABLE.save(transaction, users);
         var erased = users.stream().filter(AccountStates::isErasure).toList();
         if (!erased.isEmpty()) {
-            Sql.update(
-                    transaction,
-                    FORGET,
-                    Sql.array("uuid", erased, it -> it.after().id().value()));
+            var ids = Sql.array("uuid", erased, it -> it.after().id().value());
+            Sql.update(transaction, FORGET, ids);
+            Sql.update(transaction, "delete from notes where user_id = any(?)", ids);
         }
         ReservationRows.TABLE.save(transaction, reservations);
         REGISTRATIONS.save(transaction, registrations);

@@ -15,6 +15,7 @@ import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -38,6 +39,7 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +113,18 @@ class DeadLettersController {
         Redrive started = letters().redrive(filter(null, type, reason), force, caller.name());
         return HttpResponse.<Redrive>accepted(URI.create("/dead-letters/redrives/" + started.id()))
                 .body(started);
+    }
+
+    /** @param failing how many would fail again, for each reason */
+    @Introspected
+    record ForecastView(long matching, long handled, Map<String, Long> failing, String summary) {}
+
+    /** What a redrive of all that are parked and match would do: they are handled in a transaction that is rolled back and speaks to nobody. */
+    @Get("/forecast")
+    ForecastView forecast(@Nullable @QueryValue String type, @Nullable @QueryValue String reason)
+            throws SQLException, InterruptedException {
+        var forecast = letters().forecast(filter(null, type, reason));
+        return new ForecastView(forecast.matching(), forecast.handled(), forecast.failing(), forecast.toString());
     }
 
     /** How far a redrive of many is. */

@@ -18,20 +18,27 @@ import org.jspecify.annotations.Nullable;
  * @param user the claim that holds the id of a customer's user
  * @param customer the role that makes a caller a customer
  * @param operator the role that makes a caller an operator
+ * @param support the role that lets a caller read and cancel for everybody
  */
 @ConfigurationProperties("edge.security.claims")
 record ClaimSettings(
         @Bindable(defaultValue = "roles") String roles,
         @Bindable(defaultValue = "sub") String user,
         @Bindable(defaultValue = Roles.CUSTOMER) String customer,
-        @Bindable(defaultValue = Roles.OPERATOR) String operator) {
+        @Bindable(defaultValue = Roles.OPERATOR) String operator,
+        @Bindable(defaultValue = Roles.SUPPORT) String support) {
 
     /** Strings by their definition (RFC 8693, 4.2). Elsewhere a name may have a space in it, and must not become two. */
     private static final Set<String> SEPARATED_BY_SPACES = Set.of("scope", "scp");
 
     ClaimSettings {
-        Map.of("roles", roles, "user", user, "customer", customer, "operator", operator)
+        Map.of("roles", roles, "user", user, "customer", customer, "operator", operator, "support", support)
                 .forEach(ClaimSettings::requireName);
+        if (support.equals(customer) || support.equals(operator)) {
+            throw new ConfigurationException(
+                    "SECURITY_CLAIMS: edge.security.claims.support must be a role of its own but was \"%s\""
+                            .formatted(support));
+        }
         if (customer.equals(operator)) {
             throw new ConfigurationException(
                     "SECURITY_CLAIMS: edge.security.claims.customer and .operator must be two roles but both were \"%s\""
@@ -53,6 +60,10 @@ record ClaimSettings(
             case String several when SEPARATED_BY_SPACES.contains(roles) -> List.of(several.split(" "));
             case null, default -> List.of();
         };
+        if (named.contains(support) && !named.contains(operator)) {
+            // No customer besides: it would do for everybody what customers may do for themselves.
+            return List.of(Roles.SUPPORT);
+        }
         return Stream.of(Roles.CUSTOMER, Roles.OPERATOR)
                 .filter(role -> named.contains(role.equals(Roles.OPERATOR) ? operator : customer))
                 .toList();

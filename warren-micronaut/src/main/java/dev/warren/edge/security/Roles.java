@@ -9,6 +9,9 @@ public final class Roles {
     /** Sees and does what is its own; the token names the user's id. */
     public static final String CUSTOMER = "customer";
 
+    /** Sees everybody's, and does only what names this role. */
+    public static final String SUPPORT = "warren-support";
+
     /** Sees and does everything. */
     public static final String OPERATOR = "operator";
 

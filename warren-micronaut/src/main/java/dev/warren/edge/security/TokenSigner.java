@@ -36,6 +36,11 @@ public final class TokenSigner {
         return sign(name, Roles.OPERATOR, validFor);
     }
 
+    /** @param name what audits will call them */
+    public String support(String name, Duration validFor) {
+        return sign(name, Roles.SUPPORT, validFor);
+    }
+
     private String sign(String subject, String role, Duration validFor) {
         Instant now = clock.instant();
         var claims = new JWTClaimsSet.Builder()

@@ -117,15 +117,15 @@ final class TokenVerifier {
 
     private Authentication authentication(JWTClaimsSet claims) {
         List<String> roles = names.rolesIn(claims);
-        boolean isOperator = roles.contains(Roles.OPERATOR);
-        if (!isOperator
+        boolean isStaff = roles.contains(Roles.OPERATOR) || roles.contains(Roles.SUPPORT);
+        if (!isStaff
                 && !(roles.contains(Roles.CUSTOMER) && names.userIn(claims) instanceof String id && Ids.isId(id))) {
             throw refused(
                     "TOKEN_INVALID",
                     "the token must name %s or %s in %s, and as a customer's the user's id in %s"
                             .formatted(names.customer(), names.operator(), names.roles(), names.user()));
         }
-        String name = isOperator ? claims.getSubject() : (String) names.userIn(claims);
+        String name = isStaff ? claims.getSubject() : (String) names.userIn(claims);
         Instant until = claims.getExpirationTime().toInstant().plus(LEEWAY);
         return Authentication.build(name, roles, Map.of(UNTIL, until));
     }

@@ -42,7 +42,10 @@ class IssuerKeysTest {
             new SecuritySettings(null, null, issuer.url(), TestIssuer.NAME, SecuritySettings.DEFAULT_NAME);
     private final IssuerKeys keys = new IssuerKeys(issuer.url(), clock, threads);
     private final TokenVerifier verifier = new TokenVerifier(
-            settings, new ClaimSettings("roles", "sub", "customer", "operator"), keys, InstantSource.system());
+            settings,
+            new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT),
+            keys,
+            InstantSource.system());
 
     @AfterEach
     void stop() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tokens in the forms that issuers give them. */
 class TokenVerifierTest {
 
-    private static final ClaimSettings USUAL = new ClaimSettings("roles", "sub", "customer", "operator");
+    private static final ClaimSettings USUAL = new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT);
 
     @ParameterizedTest
     @NullSource
@@ -82,7 +82,7 @@ class TokenVerifierTest {
 
     @Test
     void a_customers_user_may_be_named_by_another_claim_than_sub() {
-        var names = new ClaimSettings("roles", "warren.user", "customer", "operator");
+        var names = new ClaimSettings("roles", "warren.user", "customer", "operator", Roles.SUPPORT);
         Authentication customer = verify(
                 names,
                 TestTokens.signed(it -> it.subject("auth0|5f7c").claim("warren", Map.of("user", TestTokens.USER))));
@@ -96,16 +96,16 @@ class TokenVerifierTest {
 
     @Test
     void settings_that_would_let_in_anybody_are_refused() {
-        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "customer", " "))
+        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "customer", " ", Roles.SUPPORT))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("edge.security.claims.operator must be a name but was \" \"");
-        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "user", "user"))
+        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "user", "user", Roles.SUPPORT))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("both were \"user\"");
     }
 
     private static Iterable<String> roles(String claim, Consumer<JWTClaimsSet.Builder> change) {
-        var names = new ClaimSettings(claim, "sub", "shopper", "warren-staff");
+        var names = new ClaimSettings(claim, "sub", "shopper", "warren-staff", Roles.SUPPORT);
         return verify(names, TestTokens.signed(change)).getRoles();
     }
 

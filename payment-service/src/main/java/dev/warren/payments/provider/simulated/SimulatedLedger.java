@@ -7,6 +7,9 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.retention.AgedRows;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -44,9 +47,12 @@ final class SimulatedLedger {
     private static final String REFUND = """
             insert into simulated_provider_ledger
                 (key, kind, reference, amount_minor, currency, method, capture_reference)
-            select ?, 'REFUND', ?, -amount_minor, currency, method, reference
-            from simulated_provider_ledger where reference = ? and kind = 'CAPTURE'
+            select ?, 'REFUND', ?, ?, currency, method, reference
+            from simulated_provider_ledger capture where reference = ? and kind = 'CAPTURE' and ? <= amount_minor
+                + (select coalesce(sum(amount_minor), 0) from simulated_provider_ledger where capture_reference = capture.reference)
             on conflict do nothing""";
+    private static final String REFUNDS =
+            "select key, reference, amount_minor, currency from simulated_provider_ledger where capture_reference = ? order by entered_at";
 
     private static final String FIND =
             "select key, reference, kind, amount_minor, currency from simulated_provider_ledger where key = any(?)";
@@ -124,13 +130,37 @@ final class SimulatedLedger {
         });
     }
 
-    /** @return empty if there is no such capture, or another key has given it back */
-    Optional<Entry> refund(String key, String captureReference) {
-        String reference = newReference();
+    /** @return empty if there is no such capture, or less is left of it */
+    Optional<Refund> refund(String key, String captureReference, Money amount) {
+        long minor = amount.getAmountMinorLong();
         return withConnection(connection -> {
-            Sql.update(connection, REFUND, key, reference, captureReference);
-            return Optional.ofNullable(find(connection, List.of(key)).get(key)).map(it -> it.askedWith(reference));
+            // The pool rolls back what is not committed.
+            connection.setAutoCommit(false);
+            Sql.select(
+                    connection, "select pg_advisory_xact_lock(hashtextextended(?, 0))", row -> true, captureReference);
+            Sql.update(connection, REFUND, key, newReference(), -minor, captureReference, minor);
+            var all = returns(connection, captureReference);
+            connection.commit();
+            return all.refund(key);
         });
+    }
+
+    Returns returns(String captureReference) {
+        return withConnection(connection -> returns(connection, captureReference));
+    }
+
+    private static Returns returns(Connection connection, String captureReference) throws SQLException {
+        return new Returns(
+                Sql.select(
+                        connection,
+                        REFUNDS,
+                        row -> new Refund(
+                                row.text("key"),
+                                Money.ofMinor(CurrencyUnit.of(row.text("currency")), -row.number("amount_minor")),
+                                RefundStatus.SUCCEEDED,
+                                row.text("reference")),
+                        captureReference),
+                List.of());
     }
 
     /** Counts a failure of the key, unless it has failed {@code most} times. */

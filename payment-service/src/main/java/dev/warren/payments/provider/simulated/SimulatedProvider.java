@@ -1,19 +1,19 @@
 package dev.warren.payments.provider.simulated;
 
 import dev.warren.messaging.FailPoint;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer.Captured;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer.Declined;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer.Refunded;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer.Refused;
 import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
 import dev.warren.payments.provider.simulated.SimulatedLedger.Entry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.joda.money.Money;
 
@@ -70,7 +70,13 @@ public final class SimulatedProvider implements PaymentProvider {
     }
 
     @Override
-    public CaptureAnswer capture(String key, Money amount, String method) {
+    public CaptureAnswer capture(Charge charge) {
+        return charge.reference() == null
+                ? capture(charge.key(), charge.amount(), charge.method())
+                : cancel(charge.reference());
+    }
+
+    CaptureAnswer capture(String key, Money amount, String method) {
         var now = switches;
         suffer(now);
         if (happens(now.declineRate())) {
@@ -104,13 +110,28 @@ public final class SimulatedProvider implements PaymentProvider {
     }
 
     @Override
-    public RefundAnswer refund(String key, String captureReference) {
+    public CaptureAnswer cancel(String reference) {
+        throw new OutcomeUnknownException(
+                reference + " was opened by another provider: set payments.provider to that one");
+    }
+
+    @Override
+    public Optional<String> authentication(String reference) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Refund refund(String key, String captureReference, Money amount) {
         suffer(switches);
-        var refund = ledger.refund(key, captureReference);
+        var refund = ledger.refund(key, captureReference, amount);
         FailPoint.EFFECT_UNANSWERED.reached();
-        return refund.<RefundAnswer>map(entry -> new Refunded(entry.reference()))
-                .orElseGet(() -> new Refused(
-                        "%s is no capture, or was given back under another key".formatted(captureReference)));
+        return refund.orElse(new Refund(key, amount, RefundStatus.FAILED, null));
+    }
+
+    @Override
+    public Returns look(String captureReference) {
+        suffer(switches);
+        return ledger.returns(captureReference);
     }
 
     private static CaptureAnswer answer(Entry entry, Money amount) {
@@ -119,7 +140,7 @@ public final class SimulatedProvider implements PaymentProvider {
             throw new IllegalArgumentException("the key of %s was used for %s and now for %s: use one key per payment"
                     .formatted(entry.reference(), entry.amount(), amount));
         }
-        return entry.isDeclined() ? new Declined() : new Captured(entry.reference());
+        return entry.isDeclined() ? new CaptureAnswer.Refused() : new CaptureAnswer.Taken(entry.reference());
     }
 
     private void suffer(Switches now) {

@@ -6,27 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.MigratedDatabase;
-import dev.warren.local.Together;
 import dev.warren.messaging.database.Sql;
+import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.OutcomeUnknownException;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer.Captured;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer.Declined;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer.Refunded;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer.Refused;
+import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.provider.ProviderContract;
 import dev.warren.payments.provider.simulated.SimulatedProvider.Switches;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SimulatedProviderIT {
+class SimulatedProviderIT extends ProviderContract {
 
     @RegisterExtension
     static final MigratedDatabase DATABASE = new MigratedDatabase();
@@ -47,7 +43,7 @@ class SimulatedProviderIT {
 
     @Test
     void visa_is_captured_at_once() throws SQLException {
-        assertThat(capture("pm_card_visa")).isInstanceOf(Captured.class);
+        assertThat(capture("pm_card_visa")).isInstanceOf(CaptureAnswer.Taken.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
         assertThat(waited).isEmpty();
     }
@@ -61,30 +57,30 @@ class SimulatedProviderIT {
         assertThat(ledger()).isEmpty();
 
         provider.set(Switches.OFF);
-        assertThat(capture("pm_card_visa")).isInstanceOf(Captured.class);
+        assertThat(capture("pm_card_visa")).isInstanceOf(CaptureAnswer.Taken.class);
     }
 
     @Test
     void when_it_declines_the_answer_to_a_key_stays_what_it_was() throws SQLException {
         provider.set(new Switches(1, 0, Duration.ofMillis(250), false));
-        assertThat(capture("pm_card_visa")).isEqualTo(new Declined());
+        assertThat(capture("pm_card_visa")).isEqualTo(new CaptureAnswer.Refused());
         assertThat(waited).containsExactly(Duration.ofMillis(250));
 
         provider.set(Switches.OFF);
-        assertThat(capture("pm_card_visa")).isEqualTo(new Declined());
+        assertThat(capture("pm_card_visa")).isEqualTo(new CaptureAnswer.Refused());
         assertThat(ledger()).containsExactly("DECLINE 0");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pm_card_declined", "pm_card_nobody_knows"})
     void a_bad_card_is_declined(String method) throws SQLException {
-        assertThat(capture(method)).isEqualTo(new Declined());
+        assertThat(capture(method)).isEqualTo(new CaptureAnswer.Refused());
         assertThat(ledger()).containsExactly("DECLINE 0");
     }
 
     @Test
     void a_slow_card_is_captured_after_five_seconds() throws SQLException {
-        assertThat(capture("pm_card_slow")).isInstanceOf(Captured.class);
+        assertThat(capture("pm_card_slow")).isInstanceOf(CaptureAnswer.Taken.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
         assertThat(waited).containsExactly(Duration.ofSeconds(5));
     }
@@ -96,7 +92,7 @@ class SimulatedProviderIT {
         assertThatThrownBy(() -> impatient.capture("key", TOTAL, "pm_card_slow"))
                 .isInstanceOf(OutcomeUnknownException.class);
         assertThat(waited).containsExactly(Duration.ofSeconds(2));
-        assertThat(impatient.capture("key", TOTAL, "pm_card_slow")).isInstanceOf(Captured.class);
+        assertThat(impatient.capture("key", TOTAL, "pm_card_slow")).isInstanceOf(CaptureAnswer.Taken.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
     }
 
@@ -107,8 +103,8 @@ class SimulatedProviderIT {
                 .isInstanceOf(OutcomeUnknownException.class);
         assertThat(ledger()).isEmpty();
 
-        assertThat(capture("pm_card_flaky")).isInstanceOf(Captured.class);
-        assertThat(capture("pm_card_flaky")).isInstanceOf(Captured.class);
+        assertThat(capture("pm_card_flaky")).isInstanceOf(CaptureAnswer.Taken.class);
+        assertThat(capture("pm_card_flaky")).isInstanceOf(CaptureAnswer.Taken.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
     }
 
@@ -117,7 +113,7 @@ class SimulatedProviderIT {
         assertThatThrownBy(() -> capture("pm_card_lost_reply")).isInstanceOf(OutcomeUnknownException.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
 
-        assertThat(capture("pm_card_lost_reply")).isInstanceOf(Captured.class);
+        assertThat(capture("pm_card_lost_reply")).isInstanceOf(CaptureAnswer.Taken.class);
         assertThat(ledger()).containsExactly("CAPTURE 4250");
         assertThat(waited).containsExactly(Duration.ofSeconds(1));
     }
@@ -145,43 +141,6 @@ class SimulatedProviderIT {
     }
 
     @Test
-    void a_refund_gives_a_capture_back_once() throws SQLException {
-        String capture = reference(capture("pm_card_visa"));
-
-        var refunded = provider.refund("refund", capture);
-        assertThat(refunded).isInstanceOf(Refunded.class);
-        assertThat(provider.refund("refund", capture)).isEqualTo(refunded);
-        assertThat(provider.refund("other refund", capture)).isInstanceOf(Refused.class);
-        assertThat(ledger()).containsExactly("CAPTURE 4250", "REFUND -4250");
-    }
-
-    @Test
-    void what_was_not_captured_is_not_refunded() throws SQLException {
-        assertThat(provider.refund("refund", "sim_nothing"))
-                .isEqualTo(new Refused("sim_nothing is no capture, or was given back under another key"));
-        assertThat(ledger()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"pm_card_visa", "pm_card_slow", "pm_card_lost_reply"})
-    void many_captures_at_the_same_time_with_the_same_key_are_one(String method) throws Exception {
-        var answers = atTheSameTime(() -> provider.capture("key", TOTAL, method));
-
-        assertThat(answers).hasSizeGreaterThanOrEqualTo(15).allMatch(answers.getFirst()::equals);
-        assertThat(ledger()).containsExactly("CAPTURE 4250");
-    }
-
-    @Test
-    void many_refunds_at_the_same_time_with_the_same_key_are_one() throws Exception {
-        String capture = reference(capture("pm_card_visa"));
-
-        var answers = atTheSameTime(() -> provider.refund("refund", capture));
-
-        assertThat(answers).hasSize(16).allMatch(answers.getFirst()::equals);
-        assertThat(ledger()).containsExactly("CAPTURE 4250", "REFUND -4250");
-    }
-
-    @Test
     void without_its_database_the_outcome_is_unknown() {
         var closed = new HikariDataSource();
         closed.close();
@@ -194,21 +153,15 @@ class SimulatedProviderIT {
         return provider.capture("key", TOTAL, method);
     }
 
-    private static String reference(CaptureAnswer answer) {
-        return ((Captured) answer).reference();
+    @Override
+    protected PaymentProvider provider() {
+        return provider;
     }
 
-    /** @return the certain answers */
-    private static <T> List<T> atTheSameTime(Supplier<T> call) {
-        var answers = new CopyOnWriteArrayList<T>();
-        Together.ask(16, i -> {
-            try {
-                return answers.add(call.get());
-            } catch (OutcomeUnknownException e) {
-                return false;
-            }
-        });
-        return answers;
+    @Override
+    protected long held() throws SQLException {
+        return Sql.select(DATABASE, "select sum(amount_minor) from simulated_provider_ledger", row -> row.number("sum"))
+                .getFirst();
     }
 
     private static List<String> ledger() throws SQLException {

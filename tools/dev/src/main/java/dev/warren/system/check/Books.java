@@ -66,6 +66,7 @@ public record Books(
     /**
      * @param id null of a tombstone, as are amount and references
      * @param reason of a decline, or null
+     * @param returned what it says has gone back, in minor units; null unless there is more to it than one whole refund
      */
     public record Payment(
             @Nullable UUID id,
@@ -74,7 +75,8 @@ public record Books(
             String status,
             @Nullable String reason,
             @Nullable String captureReference,
-            @Nullable String refundReference) {}
+            @Nullable String refundReference,
+            @Nullable Long returned) {}
 
     /**
      * One line of the provider's books.
@@ -97,7 +99,7 @@ public record Books(
     public record Recipient(UUID userId, @Nullable String email, boolean isErased) {}
 
     /**
-     * @param template ORDER_CONFIRMED or ORDER_CANCELLED
+     * @param template ORDER_CONFIRMED or ORDER_CANCELLED; of every further mail about the order its kind, # and its serial
      * @param failure the reason of a FAILED one, or null
      */
     public record Notification(

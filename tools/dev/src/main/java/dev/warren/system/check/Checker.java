@@ -69,6 +69,7 @@ public final class Checker {
             new Rule(Invariant.I12, Set.of(SYSTEM), NOTHING_MORE, Deliveries::parkedIsPoison),
             new Rule(Invariant.I12, Set.of(SYSTEM), BROKER, Deliveries::brokerIsAtRest),
             new Rule(Invariant.I13, Set.of(ORDER), NOTHING_MORE, Mails::toldEverybody),
+            new Rule(Invariant.I13, Set.of(ORDER), EVENTS, Mails::toldOfRefunds),
             new Rule(Invariant.I13, Set.of(SYSTEM), MAILROOM, Mails::arrived),
             new Rule(Invariant.I14, Set.of(SYSTEM), CALLS, Clients::neverBackwards),
             new Rule(Invariant.I15, Set.of(SYSTEM), INSTANCES, Processes::registry),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** When waiting orders were given up: I9. */
 final class Deadlines {
@@ -19,11 +20,20 @@ final class Deadlines {
     private static final Map<String, String> TIMEOUT_OF =
             Map.of("order.placed.v2", "CREDIT_TIMEOUT", "order.payment-requested.v1", "PAYMENT_TIMEOUT");
 
+    private static final Duration LONGEST_DELAY = Duration.ofDays(60);
+
     private Deadlines() {}
 
     static void kept(Facts facts, Findings found) {
-        Limits limits = facts.evidence.limits();
+        // How long customer and bank may take is the payment's to say.
+        var delayed = facts.events.stream()
+                .filter(it -> it.type().equals("payment.action-required.v1")
+                        || it.type().equals("payment.settling.v1"))
+                .map(Event::order)
+                .collect(Collectors.toSet());
         for (Order order : facts.evidence.books().orders()) {
+            Limits limits =
+                    facts.evidence.limits().withOutages(delayed.contains(order.id()) ? LONGEST_DELAY : Duration.ZERO);
             List<Event> life = facts.lifeOf(order.id());
             for (int i = 0; i < life.size(); i++) {
                 Optional<Event> next = i + 1 < life.size() ? Optional.of(life.get(i + 1)) : Optional.empty();

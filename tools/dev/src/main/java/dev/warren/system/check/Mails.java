@@ -26,6 +26,8 @@ final class Mails {
         }
     }
 
+    private static final int SERIALS_OF_A_STEP = 16;
+
     private Mails() {}
 
     /** What the notifications say, whatever the mail server saw. */
@@ -51,6 +53,17 @@ final class Mails {
         }
     }
 
+    /** Of each refund that an event tells of. */
+    static void toldOfRefunds(Facts facts, Findings found) {
+        Map<About, Notification> told = notifications(facts);
+        for (Event event : facts.events) {
+            var about = new About(event.order(), template(event));
+            if (about.template().startsWith("REFUND") && !told.containsKey(about)) {
+                found.add("notification", about, "one", "none");
+            }
+        }
+    }
+
     /** What the mail server saw. */
     static void arrived(Facts facts, Findings found) {
         Mailroom room = facts.evidence.mailroom().orElseThrow();
@@ -58,8 +71,16 @@ final class Mails {
         Map<UUID, Recipient> recipients = recipients(facts);
         Map<About, List<Mail>> mails = new HashMap<>();
         Map<String, About> ids = new HashMap<>();
+        // Subjects do not tell further mails apart.
+        Map<String, About> further = new HashMap<>();
+        told.forEach((about, it) -> {
+            if (about.template().contains("#")) {
+                further.put(it.id().toString(), about);
+            }
+        });
         for (Mail mail : room.mails()) {
-            var about = new About(mail.order(), mail.template());
+            var about = further.getOrDefault(
+                    mail.messageId().replaceAll("<|@.*", ""), new About(mail.order(), mail.template()));
             mails.computeIfAbsent(about, it -> new ArrayList<>()).add(mail);
             About other = ids.putIfAbsent(mail.messageId(), about);
             if (other != null && !other.equals(about)) {
@@ -101,7 +122,7 @@ final class Mails {
         }
         boolean happened = facts.lifeOf(order.id()).stream()
                 .anyMatch(event -> about.template().equals(template(event)));
-        if (!happened) {
+        if (!happened && !about.template().contains("#")) {
             found.add("mail", mail.messageId(), "about something that happened", about);
         }
         Recipient recipient = recipients.get(order.userId());
@@ -114,6 +135,8 @@ final class Mails {
         return switch (event.type()) {
             case "order.confirmed.v1" -> "ORDER_CONFIRMED";
             case "order.cancelled.v1" -> "ORDER_CANCELLED";
+            case "payment.refund-succeeded.v1" -> "REFUND_SUCCEEDED#" + event.sequence() * SERIALS_OF_A_STEP;
+            case "payment.refund-failed.v1" -> "REFUND_FAILED#" + event.sequence() * SERIALS_OF_A_STEP;
             default -> "";
         };
     }

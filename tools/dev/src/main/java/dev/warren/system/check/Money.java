@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -20,11 +21,23 @@ import org.jspecify.annotations.Nullable;
 /** The money at the provider. */
 final class Money {
 
+    private static final Set<String> OF_A_PART = Set.of(
+            "user.credit-released.v1",
+            "payment.refund-succeeded.v1",
+            "payment.refund-failed.v1",
+            "payment.disputed.v1",
+            "payment.dispute-closed.v1");
+
     private Money() {}
 
     /** I5. */
     static void held(Facts facts, Findings found) {
         Map<UUID, List<Entry>> ledger = byOrder(facts);
+        Map<UUID, Long> returned = new HashMap<>();
+        facts.evidence
+                .books()
+                .payments()
+                .forEach(it -> returned.put(it.orderId(), Objects.requireNonNullElse(it.returned(), 0L)));
         for (Order order : facts.evidence.books().orders()) {
             long held = 0;
             for (Entry entry : ledger.getOrDefault(order.id(), List.of())) {
@@ -35,7 +48,9 @@ final class Money {
                         order.total().currency(),
                         entry.amount().currency());
             }
-            long due = order.status().equals("CONFIRMED") ? order.total().minor() : 0;
+            long due = order.status().equals("CONFIRMED")
+                    ? order.total().minor() - returned.getOrDefault(order.id(), 0L)
+                    : 0;
             found.equal("money held for the %s order".formatted(order.status()), order.id(), due, held);
         }
         for (Entry entry : facts.evidence.books().ledger()) {
@@ -49,7 +64,7 @@ final class Money {
         }
         for (Event event : facts.events) {
             Order order = facts.orders.get(event.order());
-            if (order != null && event.amount() != null && !event.type().equals("user.credit-released.v1")) {
+            if (order != null && event.amount() != null && !OF_A_PART.contains(event.type())) {
                 found.equal(event.type() + " of order", order.id(), order.total(), event.amount());
             }
         }
@@ -78,7 +93,7 @@ final class Money {
                     "ledger of the %s payment for order".formatted(payment.status()),
                     payment.orderId(),
                     expected(payment),
-                    actual(ledger.getOrDefault(payment.orderId(), List.of())));
+                    actual(payment, ledger.getOrDefault(payment.orderId(), List.of())));
         }
         for (Entry entry : books.ledger()) {
             if (!payments.containsKey(entry.orderId())) {
@@ -95,15 +110,19 @@ final class Money {
             @Nullable String of) {}
 
     private static Set<Moved> expected(Payment it) {
-        String reason = String.valueOf(it.reason());
+        if (it.returned() != null) {
+            return Set.of(capture(it), new Moved("REFUNDS", null, -it.returned(), null));
+        }
         return switch (it.status()) {
-            case "CAPTURED" -> Set.of(capture(it));
+            case "CAPTURED", "REFUND_FAILED" -> Set.of(capture(it));
             case "REFUNDED" ->
                 Set.of(
                         capture(it),
                         new Moved("REFUND", it.refundReference(), -Amount.orZero(it.amount()), it.captureReference()));
             case "DECLINED" ->
-                reason.equals("DECLINED_BY_PROVIDER") ? Set.of(new Moved("DECLINE", null, 0, null)) : Set.of();
+                "DECLINED_BY_PROVIDER".equals(it.reason()) || it.captureReference() != null
+                        ? Set.of(new Moved("DECLINE", null, 0, null))
+                        : Set.of();
             case "TOMBSTONE" -> Set.of();
             default -> Set.of(new Moved("something that is certain", null, 0, null));
         };
@@ -114,14 +133,24 @@ final class Money {
     }
 
     /** Nobody keeps what the provider calls a decline. */
-    private static Set<Moved> actual(List<Entry> entries) {
-        return entries.stream()
-                .map(it -> new Moved(
+    private static Set<Moved> actual(Payment payment, List<Entry> entries) {
+        var moved = new HashSet<Moved>();
+        long refunds = 0;
+        for (Entry it : entries) {
+            if (it.kind().equals("REFUND") && payment.returned() != null) {
+                refunds += it.amount().minor();
+            } else {
+                moved.add(new Moved(
                         it.kind(),
                         it.kind().equals("DECLINE") ? null : it.reference(),
                         it.amount().minor(),
-                        it.captureReference()))
-                .collect(Collectors.toCollection(HashSet::new));
+                        it.captureReference()));
+            }
+        }
+        if (payment.returned() != null) {
+            moved.add(new Moved("REFUNDS", null, refunds, null));
+        }
+        return moved;
     }
 
     /** I8. */

@@ -7,6 +7,7 @@ import dev.warren.system.check.Violation.Findings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -131,6 +132,13 @@ final class Sagas {
             Set<SagaTable.Row> table, Aggregate aggregate, List<Event> life, Facts facts, Findings found) {
         String before = null;
         for (Event event : life) {
+            Set<String> places = SagaTable.BETWEEN.get(event.type());
+            if (places != null) {
+                if (!places.contains(Objects.toString(before, "nothing"))) {
+                    found.add(event.type() + " of", aggregate, "after " + places, "after " + before);
+                }
+                continue;
+            }
             var step = new SagaTable.Row(before, event.type(), event.reason(), causeOf(event, facts));
             if (!table.contains(step)) {
                 found.add("step " + event.sequence() + " of", aggregate, "a row of its table", step);
@@ -203,7 +211,24 @@ final class Sagas {
                 new Row(null, CAPTURED, null, null),
                 new Row(null, DECLINED, "DECLINED_BY_PROVIDER", null),
                 new Row(null, DECLINED, "ORDER_CANCELLED", REQUESTED),
+                new Row(null, DECLINED, "ORDER_CANCELLED", null),
+                new Row(CAPTURED, REFUNDED, null, CANCELLED),
                 new Row(CAPTURED, REFUNDED, null, null));
+
+        /** The steps of a payment that are no answer to its order, and the answers after which each may come. */
+        static final Map<String, Set<String>> BETWEEN = Map.of(
+                "payment.action-required.v1",
+                Set.of("nothing"),
+                "payment.settling.v1",
+                Set.of("nothing"),
+                "payment.refund-succeeded.v1",
+                Set.of(CAPTURED, REFUNDED),
+                "payment.refund-failed.v1",
+                Set.of(CAPTURED, REFUNDED),
+                "payment.disputed.v1",
+                Set.of(CAPTURED, REFUNDED),
+                "payment.dispute-closed.v1",
+                Set.of(CAPTURED, REFUNDED));
 
         private SagaTable() {}
     }

@@ -1,11 +1,13 @@
 package dev.warren.system.launcher;
 
+import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.check.collect.Shares;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -43,7 +45,17 @@ public final class CheckCommand extends WritingCommand {
         var system = which.live();
         PrintWriter out = out();
         var violations = new AtomicLong();
+        boolean lacksBooks = system.stripe().get().isEmpty()
+                && system.count(
+                                "payment-service",
+                                "select count(*) from payments where starts_with(capture_reference, 'pi_')")
+                        > 0;
+        List<Invariant> untold = lacksBooks ? List.of(Invariant.I5, Invariant.I6, Invariant.I8) : List.of();
+        untold.forEach(it -> out.println("%s cannot be told without Stripe's books: %s".formatted(it, it.text())));
         Consumer<Violation> found = violation -> {
+            if (untold.contains(violation.invariant())) {
+                return;
+            }
             violations.incrementAndGet();
             out.println(violation);
         };

@@ -135,6 +135,7 @@ public final class ComposeProject {
                 VHOST,
                 admin.connections("127.0.0.1", 5672, VHOST),
                 List::of,
+                List::of,
                 Service.ALL.stream()
                         .collect(Collectors.toMap(
                                 service -> service.at(PORT),

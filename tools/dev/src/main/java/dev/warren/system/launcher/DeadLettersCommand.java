@@ -34,7 +34,7 @@ public final class DeadLettersCommand extends WritingCommand {
 
     @Override
     public Integer call() {
-        throw new ParameterException(spec.commandLine(), "say which: list, show, redrive or discard");
+        throw new ParameterException(spec.commandLine(), "say which: list, show, forecast, redrive or discard");
     }
 
     /** The running services, each with its dead letters. */
@@ -162,6 +162,14 @@ public final class DeadLettersCommand extends WritingCommand {
         }
         JsonNode letter = holders.of(id).discard(id, reason);
         out().println(id + " " + letter.get("status").asText());
+        return 0;
+    }
+
+    @Command(name = "forecast", description = "Tell what redrive --all would do, without doing anything.")
+    int forecast(@Mixin Holders holders, @Mixin Matching which) {
+        holders.letters()
+                .forEach((service, letters) ->
+                        out().println(service + ": " + letters.forecast(which.filter(Optional.empty()))));
         return 0;
     }
 

@@ -23,6 +23,9 @@ public final class DemoCommand extends WritingCommand {
 
     @Override
     public Integer call() throws IOException, TimeoutException {
+        if (!which.isCompose()) {
+            new StripePart(Home.here()).refuse("demo");
+        }
         var telling = new Telling(out(), Ansi.AUTO);
         List<Ending> endings = new Demo(which.live(), telling).run();
         telling.endings(endings);

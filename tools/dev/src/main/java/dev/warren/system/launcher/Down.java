@@ -27,6 +27,7 @@ public final class Down implements Callable<Integer> {
                 return 0;
             }
             stopServices(state);
+            parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
             if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
                 stop("mail sink", () -> parts.mail().stop(state.mail()));
             }

@@ -1,12 +1,13 @@
 package dev.warren.system.launcher;
 
+import static dev.warren.system.launcher.Asking.answer;
+import static dev.warren.system.launcher.Asking.done;
+import static dev.warren.system.launcher.Asking.parameter;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.system.load.Edge;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -27,12 +28,11 @@ sealed interface Letters permits Letters.AtEdge, StoredLetters {
 
     JsonNode progress(UUID redrive);
 
+    /** What a redrive of many would do, in words. */
+    String forecast(Filter which);
+
     /** Of a service that answers for them itself. */
     record AtEdge(Edge edge) implements Letters {
-
-        private interface Call {
-            Edge.Answer answer() throws IOException;
-        }
 
         @Override
         public JsonNode list(Filter which, int limit) {
@@ -66,36 +66,17 @@ sealed interface Letters permits Letters.AtEdge, StoredLetters {
             return edge.read("/dead-letters/redrives/" + redrive);
         }
 
+        @Override
+        public String forecast(Filter which) {
+            return done(() -> edge.get("/dead-letters/forecast?" + query(which)))
+                    .get("summary")
+                    .asText();
+        }
+
         private static String query(Filter which) {
             return parameter("status", which.status().map(Enum::name))
                     + parameter("type", which.type())
                     + parameter("reason", which.reason());
-        }
-
-        private static String parameter(String name, Optional<String> value) {
-            return value.map(it -> "&" + name + "=" + URLEncoder.encode(it, StandardCharsets.UTF_8))
-                    .orElse("");
-        }
-
-        private static JsonNode done(Call call) {
-            var answer = answer(call);
-            if (answer.status() / 100 != 2) {
-                throw new LocalException(
-                        answer.body().path("code").asText("REFUSED"),
-                        answer.body().path("detail").asText());
-            }
-            return answer.body();
-        }
-
-        private static Edge.Answer answer(Call call) {
-            try {
-                return call.answer();
-            } catch (IOException e) {
-                throw new LocalException(
-                        "NO_ANSWER",
-                        "a service does not answer (%s): see ./warren status".formatted(e.getMessage()),
-                        e);
-            }
         }
     }
 }

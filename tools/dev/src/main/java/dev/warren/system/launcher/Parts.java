@@ -13,6 +13,10 @@ record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail,
                 home, new BrokerPart(home, environment), database, new MailPart(home), new ServicePart(home, database));
     }
 
+    StripePart stripe() {
+        return new StripePart(home);
+    }
+
     /** The names of the parts that do not run of those that were started last; empty when everything does. */
     List<String> missing(State state) {
         return missing(state, Scale.of(state));
@@ -36,6 +40,9 @@ record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail,
         if (state.startedMail() == null || !mail.isRunning(state.mail())) {
             missing.add("mail sink");
         }
+        if (stripe().isMissing()) {
+            missing.add(StripePart.NAME);
+        }
         scale.instances().stream()
                 .filter(instance -> !state.runs(instance))
                 .map(Instance::label)
@@ -47,6 +54,7 @@ record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail,
     boolean anythingRuns(State state) {
         return broker.isOursRunning()
                 || database.isOursRunning()
+                || stripe().running().isPresent()
                 || (state.startedMail() != null && mail.isRunning(state.mail()))
                 || state.instances().stream().anyMatch(state::runs);
     }

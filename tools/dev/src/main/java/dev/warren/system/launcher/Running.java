@@ -154,6 +154,7 @@ public final class Running {
                 broker.vhost(),
                 administrator(),
                 new SinkMails(URI.create(state.mail().url())),
+                new StripePart(home)::books,
                 edges,
                 Map.of());
     }

@@ -7,6 +7,7 @@ import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
+import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.launcher.State.ServiceRun;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
@@ -110,6 +111,9 @@ public final class ServicePart {
         environment.put("RABBITMQ_REQUESTED_HEARTBEAT", "5");
         // For people, and for ./warren logs.
         environment.put("EDGE_LOG_FORMAT", "text");
+        if (new StripePart(home).isWanted()) {
+            environment.putAll(StripeStandIn.environment(StripePart.URL));
+        }
         if (state.secured()) {
             environment.put("MICRONAUT_SECURITY_ENABLED", "true");
             environment.put(

@@ -46,6 +46,12 @@ final class Startup {
         if (mailIsMissing) {
             steps.step("mail sink", this::mailSink);
         }
+        if (parts.stripe().isMissing()) {
+            steps.step(StripePart.NAME, () -> {
+                undo.starting(() -> parts.stripe().start(state), StripePart::stop);
+                return StripePart.URL.toString();
+            });
+        }
         missing.forEach(this::start);
         scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance)));
         steps.step("registry", this::acquainted);

@@ -129,6 +129,11 @@ public final class Status extends WritingCommand {
             node.set("urls", JSON.valueToTree(state.database().urls()));
             row("database", database, state.database().urls().get("order-service") + " and so on");
         }
+        if (new StripePart(Home.here()).isWanted()) {
+            String stripe = missing.contains(StripePart.NAME) ? "DOWN" : "UP";
+            status.putObject("stripe").put("state", stripe).put("url", StripePart.URL.toString());
+            row(StripePart.NAME, stripe, StripePart.URL.toString());
+        }
         if (state.startedMail() != null) {
             String mail = missing.contains("mail sink") ? "DOWN" : "UP";
             String smtp = "127.0.0.1:" + state.mail().smtpPort();

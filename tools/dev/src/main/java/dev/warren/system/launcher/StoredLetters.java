@@ -99,6 +99,11 @@ record StoredLetters(DeadLetters letters) implements Letters {
         return JSON.valueToTree(done(() -> letters.findRedrive(redrive)));
     }
 
+    @Override
+    public String forecast(Filter which) {
+        return "only its own process can tell, by warren.deadLetters().forecast(…)";
+    }
+
     private static ObjectNode shown(DeadLetter letter) {
         var shown = JSON.createObjectNode()
                 .put("id", letter.id().toString())

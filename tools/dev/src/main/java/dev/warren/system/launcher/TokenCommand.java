@@ -25,6 +25,9 @@ public final class TokenCommand extends WritingCommand {
         @Option(names = "--user", paramLabel = "ID", description = "For a customer: the id of its user.")
         private UUID user;
 
+        @Option(names = "--support", description = "For somebody in support, who may read and cancel.")
+        private boolean support;
+
         @Option(names = "--operator", description = "For an operator.")
         @SuppressWarnings("unused") // only picocli looks at it: whoever is no user is an operator
         private boolean operator;
@@ -57,7 +60,12 @@ public final class TokenCommand extends WritingCommand {
     @Override
     public Integer call() {
         TokenSigner signer = secret == null ? ofThisSystem() : secret.signer();
-        out().println(who.user == null ? signer.operator("operator", time()) : signer.customer(who.user, time()));
+        out().println(
+                        who.support
+                                ? signer.support("support", time())
+                                : who.user == null
+                                        ? signer.operator("operator", time())
+                                        : signer.customer(who.user, time()));
         return 0;
     }
 

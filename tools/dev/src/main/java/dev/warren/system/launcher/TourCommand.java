@@ -37,6 +37,7 @@ public final class TourCommand extends WritingCommand {
 
     @Override
     public Integer call() throws IOException, TimeoutException {
+        new StripePart(Home.here()).refuse("tour");
         PrintWriter out = out();
         var running = Running.in(Home.here());
         Edge door = running.edge(Service.ORDER);

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.local.Certificates;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
+import dev.warren.local.PrivateFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,12 @@ public final class Up implements Callable<Integer> {
     private boolean cluster;
 
     @Option(
+            names = "--stripe",
+            description =
+                    "Pay with a stand-in for Stripe in place of the simulated provider. It stays so until --fresh.")
+    private boolean stripe;
+
+    @Option(
             names = "--scale",
             paramLabel = "SERVICE=N",
             description =
@@ -71,6 +78,13 @@ public final class Up implements Callable<Integer> {
             if (fresh) {
                 empty(before);
                 before = State.NOTHING;
+            }
+            if (stripe && !parts.stripe().isWanted()) {
+                if (parts.anythingRuns(before)) {
+                    throw new LocalException(
+                            "STILL_RUNNING", "what runs was started without --stripe: ./warren down first.");
+                }
+                PrivateFile.createFolders(parts.stripe().folder());
             }
             if (cluster) {
                 parts.broker().becomeCluster();
@@ -155,7 +169,13 @@ public final class Up implements Callable<Integer> {
                     "STILL_RUNNING", "--fresh deletes the data of what still runs: ./warren down first.");
         }
         file.delete();
-        List.of(home.broker(), home.postgres(), home.secrets(), home.logs()).forEach(Folders::delete);
+        List.of(
+                        home.broker(),
+                        home.postgres(),
+                        home.secrets(),
+                        home.logs(),
+                        parts.stripe().folder())
+                .forEach(Folders::delete);
         new ContainerBroker(home).deleteData();
         System.out.println("deleted all local data in " + home.local());
     }
@@ -200,6 +220,7 @@ public final class Up implements Callable<Integer> {
         @Override
         public String toString() {
             Map<String, String> rows = new LinkedHashMap<>();
+            rows.put("live page", state.url(Service.ORDER.port()) + "/");
             state.instances()
                     .forEach(instance -> rows.put(
                             instance.label(), state.url(state.run(instance).port()) + whence(instance.service())));
@@ -213,6 +234,9 @@ public final class Up implements Callable<Integer> {
             rows.put(
                     "mail sink",
                     state.mail().url() + "  SMTP on port " + state.mail().smtpPort());
+            if (new StripePart(home).isWanted()) {
+                rows.put(StripePart.NAME, StripePart.URL + "  play the customer, or the bank");
+            }
             if (state.tls()) {
                 rows.put(
                         "to be trusted",

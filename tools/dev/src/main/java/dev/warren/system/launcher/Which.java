@@ -1,6 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.load.Edge;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -27,5 +28,12 @@ final class Which {
         containers.awaitReady(starting ->
                 command.commandLine().getErr().println("waiting for " + String.join(", ", starting) + " to be ready"));
         return containers.live();
+    }
+
+    /** The front door, as long as order-service runs. */
+    Edge door() {
+        return compose
+                ? live().edge(Service.ORDER.label())
+                : Running.partlyIn(Home.here()).edge(Service.ORDER);
     }
 }

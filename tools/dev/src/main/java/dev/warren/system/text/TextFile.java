@@ -105,7 +105,7 @@ public record TextFile(Path path) {
     }
 
     /** By its byte-order mark, or because every text that commands read begins with a character of ASCII. */
-    private static Charset charset(InputStream bytes) throws IOException {
+    public static Charset charset(InputStream bytes) throws IOException {
         bytes.mark(2);
         int first = bytes.read();
         int second = bytes.read();

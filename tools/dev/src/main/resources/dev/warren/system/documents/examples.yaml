@@ -65,6 +65,68 @@ PaymentSummary:
   providerReference: sim_019b2f510a3f7c55
   requestedAt: "2026-01-31T12:00:00.151Z"
   updatedAt: "2026-01-31T12:00:00.163Z"
+  action: null
+  actionUrl: null
+  until: null
+  refunds: []
+  disputes: []
+
+PaymentController.OtherMethod:
+  paymentMethod: pm_card_visa
+
+PaymentController.NewRefund:
+  amount: {amount: "12.50", currency: EUR}
+
+Price: &price
+  sku: TEA-DARJEELING-250G
+  price: {amount: "12.50", currency: EUR}
+  from: "2026-01-01T00:00:00Z"
+  until: "2027-01-01T00:00:00Z"
+
+PriceController.NewPrices:
+  prices: [*price]
+
+Searches.Searched:
+  id: 019b2f70-2c41-7a05-9b37-5e1d0c8f6a24
+  at: "2026-01-31T12:34:00.065Z"
+  byWhom: support
+  kind: Person
+  shown: [*orderId]
+
+WaitingOrders.Group:
+  cause: CREDIT
+  orders: 415
+  waitsFor: user-service, which does not run
+  since: *placed
+  end: cancelled at its deadline; nothing was paid
+  firstEnd: "2026-01-31T12:05:00.123Z"
+  step: "start it: ./warren up"
+  resendHelps: false
+
+OrderListsController.Resent:
+  orders: 415
+  more: false
+
+NoteController.NewNote:
+  orderId: *orderId
+  text: &note Called; the mail was in the spam folder.
+
+Notes.Note:
+  id: 019b2f71-40d2-7c19-8e6a-3b5f7d9c1e08
+  orderId: *orderId
+  text: *note
+  byWhom: support
+  at: "2026-01-31T12:35:10.866Z"
+
+NotificationController.MailView:
+  subject: Your order is confirmed
+  text: "Hello Ada Lovelace, …"
+
+DeadLettersController.ForecastView:
+  matching: 415
+  handled: 412
+  failing: {there is no such order: 3}
+  summary: "412 of 415 would be handled; 3 would fail again: there is no such order"
 NotificationSummary:
   id: 019b2f51-0b52-7d18-a6c4-2e8f0b7d5a91
   orderId: *orderId

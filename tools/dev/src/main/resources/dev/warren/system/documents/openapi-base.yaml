@@ -30,6 +30,8 @@ security:
 tags:
   - name: Orders
     description: Placed and cancelled without waiting for what follows, and read at any time. Answered by order-service.
+  - name: Prices
+    description: What articles cost, and when. Answered by order-service.
   - name: Users
     description: Who may order, and for how much. Answered by user-service.
   - name: Events

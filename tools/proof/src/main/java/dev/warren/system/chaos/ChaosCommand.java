@@ -49,6 +49,9 @@ public final class ChaosCommand extends WritingCommand {
             description = "A service of your own takes part, and is killed at every fourth fault.")
     private List<Path> with = List.of();
 
+    @Option(names = "--stripe", description = "With Stripe's client and stand-in in place of the simulated provider.")
+    private boolean stripe;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Plan plan = plan();
@@ -65,7 +68,8 @@ public final class ChaosCommand extends WritingCommand {
                 home.project().relativize(folder.path()));
         Outcome outcome;
         try (var bar = new ProgressBar("chaos", plan.orders());
-                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests))) {
+                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests)
+                        .withStripe(stripe))) {
             bar.setExtraMessage("starting");
             outcome = new ChaosRun(plan, rig.start(), folder, bar).run();
         }

@@ -1,5 +1,6 @@
 package dev.warren.system.chaos;
 
+import dev.warren.local.stripe.StripeBooks;
 import dev.warren.system.chaos.Faults.Fault;
 import dev.warren.system.chaos.Outcome.Done;
 import dev.warren.system.chaos.Outcome.Sampler;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ProgressBar;
 
 /** One run: load and faults on a rig, then peace, then the books. */
@@ -66,14 +69,12 @@ final class ChaosRun {
 
     /** Blocks until the books are checked. */
     Outcome run() throws IOException, InterruptedException {
-        try (var history = ClientHistory.create(folder.history())) {
+        try (var history = ClientHistory.create(folder.history());
+                var banks = Executors.newSingleThreadScheduledExecutor()) {
+            banks.scheduleWithFixedDelay(this::decide, 0, 7, TimeUnit.SECONDS);
             var users = Customers.register(rig.edge("user-service"), RICH, POOR);
             var customers = new Customers(
-                    rig.edge("order-service").within(PATIENCE),
-                    history,
-                    users,
-                    n -> Wish.of(plan.seed(), n, users.size()),
-                    Duration.ZERO);
+                    rig.edge("order-service").within(PATIENCE), history, users, n -> wish(n, users), Duration.ZERO);
             var baseline = plan.warmUp() == 0 ? Optional.<Usage>empty() : Optional.of(baseline(customers));
             List<Sampler.Sample> samples = hurt(customers);
             progress.setExtraMessage("waiting until everything has settled");
@@ -87,6 +88,26 @@ final class ChaosRun {
             }
             return new Outcome(plan, done, samples, customers.accepted(), violations);
         }
+    }
+
+    /** At Stripe one in five waits for its customer or its bank. */
+    private Wish wish(int n, List<String> users) {
+        Wish usual = Wish.of(plan.seed(), n, users.size());
+        return rig.paysWithStripe() && n % 5 == 0
+                ? new Wish(
+                        usual.user(),
+                        usual.quantity(),
+                        n % 2 == 0 ? "pm_card_threeDSecure2Required" : StripeBooks.debit(users.get(usual.user())),
+                        usual.cancelAfterMillis())
+                : usual;
+    }
+
+    /** Two of three say yes; some come too late. */
+    private void decide() {
+        var books = rig.stripe().books();
+        books.undecided().stream()
+                .map(it -> it.get("id").asText())
+                .forEach(id -> books.decide(id, id.hashCode() % 3 != 0));
     }
 
     /** What the services hold at rest, once everything was used. */

@@ -3,6 +3,7 @@ package dev.warren.system.chaos;
 import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.local.Secrets;
+import dev.warren.local.stripe.StripeGate.Luck;
 import dev.warren.system.chaos.Schedule.Planned;
 import dev.warren.system.check.Evidence.Instances.Pause;
 import dev.warren.system.check.Traffic;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -126,10 +128,19 @@ final class Faults {
             case DUPLICATES -> messages.again(target);
             case REORDERING -> messages.shuffled(target);
             case POISON -> messages.poison(target);
-            case PROVIDER_FAILING -> provider(Map.of("failureRate", 0.5));
-            case PROVIDER_SLOW -> provider(Map.of("latency", "1500ms"));
-            case PROVIDER_OUT -> provider(Map.of("outage", true));
-            case PROVIDER_DECLINING -> provider(Map.of("declineRate", 0.5));
+            case PROVIDER_FAILING ->
+                provider(
+                        Map.of("failureRate", 0.5),
+                        Luck.FAILS_BEFORE,
+                        Luck.NONE,
+                        Luck.FAILS_AFTER,
+                        Luck.NONE,
+                        Luck.CUT,
+                        Luck.NONE,
+                        Luck.TOO_MANY);
+            case PROVIDER_SLOW -> provider(Map.of("latency", "1500ms"), Luck.LATE, Luck.NONE, Luck.NONE);
+            case PROVIDER_OUT -> provider(Map.of("outage", true), Luck.UNREACHABLE);
+            case PROVIDER_DECLINING -> provider(Map.of("declineRate", 0.5), Luck.DECLINES, Luck.NONE, Luck.NONE);
             case MAIL_BUSY -> mail(Mood.BUSY);
             case MAIL_REFUSING -> mail(Mood.REFUSING);
             case MAIL_DROPPED -> mail(Mood.HANGING_UP);
@@ -259,8 +270,17 @@ final class Faults {
                 });
     }
 
-    /** @param switches of the simulated provider that are on, as an operator turns them; all others are off */
-    private Fault provider(Map<String, Object> switches) {
+    /**
+     * @param switches of the simulated provider that are on, as an operator turns them; all others are off
+     * @param lucks of requests to Stripe, in turn
+     */
+    private Fault provider(Map<String, Object> switches, Luck... lucks) {
+        if (rig.paysWithStripe()) {
+            var turn = new AtomicInteger();
+            return new Fault(
+                    () -> rig.stripe().luck(request -> lucks[turn.getAndIncrement() % lucks.length]),
+                    () -> rig.stripe().luck(request -> Luck.NONE));
+        }
         return new Fault(() -> turn(switches), () -> turn(Map.of()));
     }
 

@@ -38,6 +38,9 @@ public final class CrashMatrixCommand extends WritingCommand {
     @Option(names = "--seed", description = "Replays the crashes of that seed (default: a new one, which is printed).")
     private @Nullable Long seed;
 
+    @Option(names = "--stripe", description = "With Stripe's client and stand-in in place of the simulated provider.")
+    private boolean stripe;
+
     @Override
     public Integer call() throws IOException {
         atLeast(1, "--times", times);
@@ -49,7 +52,8 @@ public final class CrashMatrixCommand extends WritingCommand {
         Folders.delete(folder);
         PrivateFile.createFolders(folder);
         var matrix = new CrashMatrix(times, chosen, QUIET);
-        var site = new Site(home.project(), folder.resolve("rig"), home.programs(), CrashMatrix.ENVIRONMENT);
+        var site = new Site(home.project(), folder.resolve("rig"), home.programs(), CrashMatrix.ENVIRONMENT)
+                .withStripe(stripe);
         Result result;
         try (var rig = Rig.at(site);
                 var bar = new ProgressBar("crashes", matrix.crashes())) {

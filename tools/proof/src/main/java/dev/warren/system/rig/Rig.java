@@ -7,6 +7,7 @@ import dev.warren.local.LocalException;
 import dev.warren.local.MailSink;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.Together;
+import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.check.collect.SinkMails;
@@ -14,6 +15,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.File;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +48,7 @@ public final class Rig implements AutoCloseable {
     private final Database database;
     private final MailSink mails;
     private final MailGate mailGate;
+    private final StripeStandIn stripe = new StripeStandIn();
     private final AtomicInteger numbers = new AtomicInteger();
     private final Map<String, Integer> kills = new ConcurrentHashMap<>();
     private final Map<String, List<ServiceProcess>> instances = new LinkedHashMap<>();
@@ -68,6 +71,8 @@ public final class Rig implements AutoCloseable {
             String name = participant.name();
             instances.put(name, new CopyOnWriteArrayList<>(List.of(instance(name, name, site.project()))));
         }
+        stripe.webhooks()
+                .to(URI.create("http://127.0.0.1:" + service("order-service").port() + "/webhooks/stripe"));
         for (var described : site.guests()) {
             var guest = instance(
                     Program.of(described, programs()), described.participant().name(), described.isOfEngine());
@@ -116,6 +121,9 @@ public final class Rig implements AutoCloseable {
                 // A server that goes dark may answer for ten minutes, which is longer than any run waits.
                 "NOTIFICATIONS_SMTP_TIMEOUT", "5s"));
         environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
+        if (paysWithStripe()) {
+            environment.putAll(StripeStandIn.environment(stripe.uri()));
+        }
         environment.putAll(site.environment());
         return new ServiceProcess(
                 program,
@@ -235,6 +243,15 @@ public final class Rig implements AutoCloseable {
         return database;
     }
 
+    /** Which services use only if they are told so. */
+    public StripeStandIn stripe() {
+        return stripe;
+    }
+
+    public boolean paysWithStripe() {
+        return "stripe".equals(site.environment().get("PAYMENTS_PROVIDER"));
+    }
+
     public MailSink mails() {
         return mails;
     }
@@ -258,6 +275,7 @@ public final class Rig implements AutoCloseable {
                 broker.vhost(),
                 broker.administrator(),
                 new SinkMails(mails.uri()),
+                stripe.books()::lines,
                 running(ServiceProcess::edge),
                 running(ServiceProcess::pid));
     }
@@ -280,6 +298,7 @@ public final class Rig implements AutoCloseable {
             ended = true;
             Together.run(everybody().<Runnable>map(service -> service::close));
             mailGate.close();
+            stripe.close();
             mails.close();
             database.close();
             broker.close();

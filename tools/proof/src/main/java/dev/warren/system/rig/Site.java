@@ -45,6 +45,11 @@ public record Site(
         return new Site(project, folder, programs, Map.copyOf(all), guests);
     }
 
+    /** The same with Stripe's stand-in, if it is wanted, and customers who are soon given up. */
+    public Site withStripe(boolean isWanted) {
+        return isWanted ? with(Map.of("PAYMENTS_PROVIDER", "stripe", "PAYMENTS_PROVIDER_CUSTOMER_WAIT", "5s")) : this;
+    }
+
     /** What one start of a service has besides: JVM flags such as {@code -Dwarren.fail-point=…}, and environment. */
     public record Extras(List<String> jvmFlags, Map<String, String> environment) {
         public static final Extras NONE = new Extras(List.of(), Map.of());

@@ -1,7 +1,6 @@
 package dev.warren.system.simulation;
 
 import dev.warren.events.OrderId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -10,6 +9,7 @@ import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.Recipient;
 import dev.warren.notifications.domain.SendMail;
+import dev.warren.notifications.domain.Topic;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.payments.domain.Payment;
@@ -64,16 +64,11 @@ final class Coverage {
             switch (input) {
                 case NotificationInput.UserNews news -> theirs.values().forEach(it -> notifications.hit(it, input));
                 case NotificationInput.OrderConfirmed it ->
-                    notifications.hit(theirs.get(Notice.id(it.orderId(), Template.ORDER_CONFIRMED)), input);
-                case NotificationInput.OrderCancelled it -> {
-                    for (Template template : Template.values()) {
-                        notifications.hit(theirs.get(Notice.id(it.orderId(), template)), input);
-                    }
-                }
-                case NotificationInput.DeadlinePassed it ->
-                    notifications.hit(theirs.get(Notice.id(it.orderId(), it.template())), input);
-                case NotificationInput.MailResult it ->
-                    notifications.hit(theirs.get(Notice.id(it.orderId(), it.template())), input);
+                    notifications.hit(theirs.get(Notice.id(it.orderId(), Topic.ORDER_CONFIRMED)), input);
+                case NotificationInput.OrderCancelled it ->
+                    it.touches().forEach(id -> notifications.hit(theirs.get(id), input));
+                case NotificationInput.AboutMail it ->
+                    notifications.hit(theirs.get(Notice.id(it.orderId(), it.topic())), input);
             }
         });
     }

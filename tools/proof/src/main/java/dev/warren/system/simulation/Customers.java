@@ -137,6 +137,7 @@ final class Customers {
         private final UserId user;
         private final @Nullable String key;
         private final List<OrderItem> items;
+        private final PaymentMethod method;
         private int cancels;
         private int looks;
         private int repeats;
@@ -149,6 +150,7 @@ final class Customers {
             this.user = user;
             this.key = keyed ? name : null;
             this.items = items;
+            this.method = PaymentMethod.spelled(world.provider.method(user));
             this.cancels = world.chance.below(3) == 0 ? 1 + world.chance.below(2) : 0;
             this.looks = world.chance.below(3);
             this.repeats = keyed ? world.chance.below(2) : 0;
@@ -187,7 +189,7 @@ final class Customers {
             Money total = OrderItem.total(items);
             var amount = new Amount(
                     total.getAmountMinorLong(), total.getCurrencyUnit().getCode());
-            var method = PaymentMethod.card("pm_card_visa");
+
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),

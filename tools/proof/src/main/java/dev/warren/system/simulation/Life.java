@@ -75,7 +75,9 @@ record Life(long seed, int orders, List<Long> ways, List<Violation> violations) 
                 Duration.ofSeconds(1),
                 Duration.ofMillis(200),
                 Duration.ofSeconds(4),
-                Duration.ofHours(23));
+                Duration.ofHours(23),
+                Duration.ofSeconds(3),
+                Duration.ofSeconds(6));
 
         static Setting by(Chance chance) {
             int orders = 1 + chance.below(MOST_ORDERS);

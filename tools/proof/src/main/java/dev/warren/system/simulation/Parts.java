@@ -17,12 +17,13 @@ import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
-import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Wiring;
 import dev.warren.system.simulation.Life.Setting;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.UserInput;
+import java.time.Clock;
 import java.time.Duration;
 
 /** What a world is built of: production's parts. Whoever wants to know whether a broken one is noticed replaces it. */
@@ -44,8 +45,8 @@ class Parts extends Wiring {
         return new NotificationDecider(Channel.EMAIL, addressDeadline);
     }
 
-    PaymentProvider provider(PaymentProvider provider) {
-        return provider;
+    Acquirer acquirer(Chance chance, Clock clock) {
+        return new SimulatedProvider(chance, clock);
     }
 
     Effects<PaymentInput, ProviderCall> calls(Effects<PaymentInput, ProviderCall> calls) {

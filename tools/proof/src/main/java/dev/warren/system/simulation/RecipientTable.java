@@ -1,12 +1,10 @@
 package dev.warren.system.simulation;
 
 import dev.warren.events.NotificationId;
-import dev.warren.events.Template;
 import dev.warren.events.UserId;
 import dev.warren.messaging.States;
 import dev.warren.messaging.States.Change;
 import dev.warren.notifications.domain.Contact;
-import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.Notification.Sending;
 import dev.warren.notifications.domain.Notification.WaitingForAddress;
@@ -38,7 +36,7 @@ final class RecipientTable implements States<UserId, Recipient, NotificationInpu
     private final Waiting<Notification, NotificationInput> waiting =
             new Waiting<>(notifications, RecipientTable::deadline, notification -> {
                 var notice = notification.notice();
-                return new DeadlinePassed(notice.orderId(), notice.userId(), notice.template());
+                return new DeadlinePassed(notice.orderId(), notice.userId(), notice.topic());
             });
 
     RecipientTable(MemoryDatabase database) {
@@ -54,8 +52,8 @@ final class RecipientTable implements States<UserId, Recipient, NotificationInpu
             switch (input) {
                 case UserNews news -> addWaiting(news.userId(), theirs);
                 case AboutOrder order -> {
-                    for (Template template : Template.values()) {
-                        var notification = notifications.get(Notice.id(order.orderId(), template));
+                    for (var id : order.touches().toList()) {
+                        var notification = notifications.get(id);
                         if (notification != null) {
                             theirs.put(notification.id(), notification);
                         }

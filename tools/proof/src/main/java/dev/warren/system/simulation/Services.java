@@ -55,7 +55,7 @@ final class Services {
                 PaymentService.PARTICIPANT,
                 coverage.ofPayments(parts.payments()),
                 tables.payments,
-                Optional.of(parts.calls(new ProviderCalls(parts.provider(world.provider), world.clock))));
+                Optional.of(parts.calls(new ProviderCalls(world.provider.client(), world.clock))));
         start(
                 NotificationService.PARTICIPANT,
                 coverage.ofNotifications(world.mail.noting(parts.notifications(setting.addressDeadline()))),

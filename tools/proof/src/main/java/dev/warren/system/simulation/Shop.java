@@ -26,7 +26,7 @@ final class Shop extends World {
     final List<Contract<?>> contracts =
             List.of(events.contract(), events.contract().saying(List.of("order.placed.v1")));
     final Tables tables;
-    final SimulatedProvider provider;
+    final Acquirer provider;
     final SimulatedMail mail;
     private final Services services;
     private final Customers customers;
@@ -42,7 +42,7 @@ final class Shop extends World {
         this.setting = setting;
         this.parts = parts;
         this.tables = new Tables(this);
-        this.provider = new SimulatedProvider(chance, clock);
+        this.provider = parts.acquirer(chance, clock);
         this.mail = new SimulatedMail(chance, tables.recipients, parts::messageId);
         this.services = new Services(this, coverage);
         this.customers = new Customers(this);

@@ -25,6 +25,9 @@ public final class SimulateCommand extends WritingCommand {
     @Option(names = "--threads", description = "Worlds at a time (default: one for each processor).")
     private @Nullable Integer threads;
 
+    @Option(names = "--stripe", description = "With Stripe's client and stand-in in place of the simulated provider.")
+    private boolean stripe;
+
     @Override
     public Integer call() {
         // Whatever goes wrong in there is meant to.
@@ -33,16 +36,17 @@ public final class SimulateCommand extends WritingCommand {
         int several = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
         Simulation.Outcome outcome;
         try (var bar = new ProgressBar("simulating", orders)) {
-            outcome = new Simulation().run(orders, chosen, several, bar::stepTo);
+            outcome = new Simulation(stripe ? SimulatedStripe.PARTS : new Parts())
+                    .run(orders, chosen, several, bar::stepTo);
         }
         tell(outcome, chosen, out());
         return outcome.violations() == 0 ? 0 : 1;
     }
 
-    private static void tell(Simulation.Outcome outcome, long seed, PrintWriter out) {
+    private void tell(Simulation.Outcome outcome, long seed, PrintWriter out) {
         for (var failure : outcome.failures()) {
             failure.violations().forEach(out::println);
-            out.println(failure.replay());
+            out.println(failure.replay() + (stripe ? " --stripe" : ""));
         }
         outcome.coverage().forEach(out::println);
         out.printf(

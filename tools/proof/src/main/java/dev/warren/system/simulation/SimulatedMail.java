@@ -74,6 +74,6 @@ final class SimulatedMail implements Effects<NotificationInput, SendMail> {
                 messageId.apply(mail),
                 mail.email(),
                 notice.orderId().value(),
-                notice.template().name()));
+                notice.topic().kind().name()));
     }
 }

@@ -1,10 +1,13 @@
 package dev.warren.system.simulation;
 
 import dev.warren.events.OrderId;
+import dev.warren.events.UserId;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Returns;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
 import dev.warren.system.check.Amount;
@@ -13,13 +16,14 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /** A payment provider that honours idempotency keys, and often leaves it open whether it has moved the money. */
-final class SimulatedProvider implements PaymentProvider {
+class SimulatedProvider implements PaymentProvider, Acquirer {
 
     private final Chance chance;
     private final Clock clock;
@@ -33,29 +37,61 @@ final class SimulatedProvider implements PaymentProvider {
         this.clock = clock;
     }
 
-    List<Entry> ledger() {
+    @Override
+    public PaymentProvider client() {
+        return this;
+    }
+
+    @Override
+    public String method(UserId user) {
+        return "pm_card_visa";
+    }
+
+    @Override
+    public List<Entry> ledger() {
         return List.copyOf(done.values());
     }
 
-    boolean isLate() {
+    @Override
+    public boolean isLate() {
         return !late.isEmpty();
     }
 
     /** Carries out one of the calls that are late. */
-    void catchUp() {
+    @Override
+    public void catchUp() {
         List.copyOf(late.values()).get(chance.below(late.size())).run();
     }
 
     @Override
-    public CaptureAnswer capture(String key, Money amount, String method) {
+    public CaptureAnswer capture(Charge charge) {
+        return capture(charge.key(), charge.amount());
+    }
+
+    CaptureAnswer capture(String key, Money amount) {
         Entry entry = call(key, () -> take(key, amount));
-        return entry.reference() == null ? new CaptureAnswer.Declined() : new CaptureAnswer.Captured(entry.reference());
+        return entry.reference() == null ? new CaptureAnswer.Refused() : new CaptureAnswer.Taken(entry.reference());
     }
 
     @Override
-    public RefundAnswer refund(String key, String captureReference) {
+    public Refund refund(String key, String captureReference, Money amount) {
         call(key, () -> giveBack(key, captureReference));
-        return new RefundAnswer.Refunded(reference(key));
+        return new Refund(key, amount, Refund.RefundStatus.SUCCEEDED, reference(key));
+    }
+
+    @Override
+    public CaptureAnswer cancel(String reference) {
+        throw new IllegalStateException("nothing was opened");
+    }
+
+    @Override
+    public Optional<String> authentication(String reference) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Returns look(String captureReference) {
+        throw new IllegalStateException("nothing is pending");
     }
 
     private Entry call(String key, Supplier<Entry> action) {

@@ -90,12 +90,8 @@ final class Tables {
         private final MemoryDatabase database;
         final Map<OrderId, Payment> rows = new LinkedHashMap<>();
 
-        private final Waiting<Payment, PaymentInput> waiting = new Waiting<>(
-                rows,
-                payment -> payment instanceof Payment.Pending pending
-                        ? pending.asking().deadline()
-                        : null,
-                payment -> new DeadlinePassed(payment.orderId()));
+        private final Waiting<Payment, PaymentInput> waiting =
+                new Waiting<>(rows, Payment::deadline, payment -> new DeadlinePassed(payment.orderId()));
 
         PaymentTable(MemoryDatabase database) {
             this.database = database;

@@ -130,12 +130,12 @@ final class Witness {
                 PaymentStatus.of(payment).name(),
                 payment instanceof Payment.Declined it ? it.reason().name() : null,
                 switch (payment) {
-                    case Payment.Captured it -> it.reference();
-                    case Payment.Refunding it -> it.captured().reference();
-                    case Payment.Refunded it -> it.captureReference();
+                    case Payment.Captured it -> it.receipt().capture();
+                    case Payment.Declined it -> it.reference();
                     default -> null;
                 },
-                payment instanceof Payment.Refunded it ? it.reference() : null);
+                payment instanceof Payment.Captured it ? it.receipt().refund() : null,
+                null);
     }
 
     private static Books.Recipient recipient(UUID user, Contact contact) {
@@ -151,11 +151,12 @@ final class Witness {
             case Notification.Failed failed -> "FAILED";
             case Notification.Skipped skipped -> "SKIPPED";
         };
+        long serial = it.notice().topic().serial();
         return new Books.Notification(
                 it.id().value(),
                 it.notice().orderId().value(),
                 it.notice().userId().value(),
-                it.notice().template().name(),
+                it.notice().topic().kind().name() + (serial == 0 ? "" : "#" + serial),
                 status,
                 it instanceof Notification.Failed failed ? failed.reason().name() : null);
     }

@@ -69,6 +69,7 @@ class BenchIT {
                 live.vhost(),
                 nobody,
                 live.mails(),
+                live.stripe(),
                 live.edges(),
                 live.pids());
 

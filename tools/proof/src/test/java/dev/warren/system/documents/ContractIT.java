@@ -10,11 +10,13 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.ResponseInfo;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -144,7 +146,7 @@ class ContractIT {
                 }
             }
         } finally {
-            restoreProvider();
+            restore(system);
         }
         log.info(
                 "{} operations, {} requests each, {} wrong ones refused; seed {}",
@@ -193,7 +195,13 @@ class ContractIT {
         return answer.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
     }
 
-    private static void restoreProvider() throws IOException {
+    /** No price list, and a provider that is well. */
+    static void restore(Rig system) throws IOException {
+        var door = system.edge("order-service");
+        for (String sku : door.read("/prices?limit=200").findValuesAsText("sku")) {
+            door.delete("/prices?sku=" + URLEncoder.encode(sku, StandardCharsets.UTF_8))
+                    .expect(204);
+        }
         system.edge("payment-service")
                 .put("/simulated-provider", JSON.createObjectNode())
                 .expect(200);

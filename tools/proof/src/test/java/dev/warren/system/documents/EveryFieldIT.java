@@ -54,7 +54,9 @@ class EveryFieldIT {
                                                     BodyPublishers.ofString(
                                                             body.json().toString())))
                             .statusCode();
-                    boolean isAllowed = contract.isValid(schema, body.json());
+                    // No schema can say that a price may be left out only while there is a list.
+                    boolean isAllowed = contract.isValid(schema, body.json())
+                            && !body.what().endsWith("/unitPrice left out");
                     answers.assertThat(status)
                             .as("%s with %s: %s", operation, body.what(), body.json())
                             .matches(
@@ -63,9 +65,7 @@ class EveryFieldIT {
                 }
             }
         } finally {
-            system.edge("payment-service")
-                    .put("/simulated-provider", JSON.createObjectNode())
-                    .expect(200);
+            ContractIT.restore(system);
         }
         answers.assertAll();
     }

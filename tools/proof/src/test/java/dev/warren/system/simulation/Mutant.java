@@ -27,9 +27,10 @@ import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
-import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.PaymentProvider.CaptureAnswer;
-import dev.warren.payments.provider.PaymentProvider.RefundAnswer;
+import dev.warren.payments.provider.CaptureAnswer;
+import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Returns;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.MemoryDatabase;
 import dev.warren.simulation.internal.SimulatedBroker;
@@ -41,6 +42,7 @@ import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -163,32 +165,35 @@ enum Mutant {
             state instanceof Order.Cancelled it && input instanceof OrderInput.PaymentCaptured
                     ? Decision.become(new Order.Confirmed(it.purchase(), it.progress()))
                     : decider.decide(state, input, now))),
-    IGNORES_A_LATE_CAPTURE(payments((decider, state, input, now) ->
-            state instanceof Payment.Capturing it && it.isCancelled() && input instanceof PaymentInput.CaptureSucceeded
-                    ? declined(it, PaymentRefusal.ORDER_CANCELLED, now)
-                    : decider.decide(state, input, now))),
-    SAYS_REFUNDED_AND_KEEPS_THE_MONEY(payments((decider, state, input, now) ->
-            state instanceof Payment.Captured it && input instanceof PaymentInput.OrderCancelled
-                    ? said(new Payment.Refunded(it.bill(), it.reference(), "none", new Answer(2, now)), now)
-                    : decider.decide(state, input, now))),
+    IGNORES_A_LATE_CAPTURE(payments((decider, state, input, now) -> state instanceof Payment.Capturing it
+                    && it.isCancelled()
+                    && input instanceof PaymentInput.CaptureAnswered result
+                    && result.answer() instanceof CaptureAnswer.Taken
+            ? declined(it, PaymentRefusal.ORDER_CANCELLED, now)
+            : decider.decide(state, input, now))),
+    SAYS_REFUNDED_AND_KEEPS_THE_MONEY(payments((decider, state, input, now) -> state instanceof Payment.Captured it
+                    && input instanceof PaymentInput.OrderCancelled
+            ? decider.decide(
+                    it.cancelled(),
+                    new PaymentInput.RefundAnswered(
+                            it.orderId(),
+                            Returns.of(new Refund(
+                                    it.bill().refundKey(), it.bill().amount(), Refund.RefundStatus.SUCCEEDED, "none"))),
+                    now)
+            : decider.decide(state, input, now))),
     TAKES_UNKNOWN_FOR_DECLINED(payments((decider, state, input, now) ->
             state instanceof Payment.Capturing it && input instanceof PaymentInput.CaptureUnknown
                     ? declined(it, PaymentRefusal.DECLINED_BY_PROVIDER, now)
                     : decider.decide(state, input, now))),
     CAPTURES_UNDER_A_NEW_KEY_EACH_TIME(new Parts() {
         @Override
-        PaymentProvider provider(PaymentProvider provider) {
-            return new PaymentProvider() {
+        Acquirer acquirer(Chance chance, Clock clock) {
+            return new SimulatedProvider(chance, clock) {
                 private int calls;
 
                 @Override
-                public CaptureAnswer capture(String key, Money amount, String method) {
-                    return provider.capture(key + "-" + ++calls, amount, method);
-                }
-
-                @Override
-                public RefundAnswer refund(String key, String captureReference) {
-                    return provider.refund(key, captureReference);
+                public CaptureAnswer capture(Charge charge) {
+                    return capture(charge.key() + "-" + ++calls, charge.amount());
                 }
             };
         }
@@ -337,12 +342,8 @@ enum Mutant {
     }
 
     private static Decision<Payment, ProviderCall> declined(Payment.Billed it, PaymentRefusal reason, Instant now) {
-        return said(new Payment.Declined(it.bill(), reason, new Answer(1, now)), now);
-    }
-
-    private static Decision<Payment, ProviderCall> said(Payment.Answered it, Instant now) {
-        return Decision.<Payment, ProviderCall>become(it)
-                .say(it.event(), it.answer().sequence(), now);
+        var declined = new Payment.Declined(it.bill(), null, reason, new Answer(1, now));
+        return Decision.<Payment, ProviderCall>become(declined).say(declined.event(), 1, now);
     }
 
     private static Account reserving(Account account, Money more) {

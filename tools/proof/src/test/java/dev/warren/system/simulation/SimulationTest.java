@@ -33,6 +33,15 @@ class SimulationTest {
     }
 
     @Test
+    void nor_do_a_thousand_orders_that_are_paid_at_stripe() {
+        assertThat(new Simulation(SimulatedStripe.PARTS)
+                        .run(1_000, SEED, 1, done -> {})
+                        .failures())
+                .as("seed %s", SEED)
+                .isEmpty();
+    }
+
+    @Test
     void the_same_seed_lives_the_same_world() {
         for (long seed = 1; seed <= 50; seed++) {
             assertThat(Life.of(seed, new Parts(), new Coverage()))

@@ -21,6 +21,7 @@ import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 
@@ -73,7 +75,8 @@ final class LiveArchive implements Archive {
                     "order_id"),
             Payment.class,
             new Table("payment-service", """
-                    select payment_id, order_id, amount_minor, currency, status, reason, capture_reference, refund_reference
+                    select payment_id, order_id, amount_minor, currency, status, reason, capture_reference, refund_reference,
+                        (details::json ->> 'returnedMinor')::bigint
                     from payments""", "order_id"),
             Entry.class,
             new Table("payment-service", """
@@ -84,11 +87,12 @@ final class LiveArchive implements Archive {
             Notification.class,
             new Table(
                     "notification-service",
-                    "select notification_id, order_id, user_id, template, status, failure from notifications",
+                    "select notification_id, order_id, user_id, concat_ws('#', template, nullif(serial, 0)), status, failure from notifications",
                     "order_id"));
 
     private final LiveSystem system;
     private final Limits limits;
+    private final List<Entry> elsewhere;
     private final Instant takenAt = Instant.now();
     private final Map<String, Snapshot> databases = new HashMap<>();
     private final Map<String, Set<String>> hears;
@@ -97,6 +101,7 @@ final class LiveArchive implements Archive {
     LiveArchive(LiveSystem system, Limits limits) {
         this.system = system;
         this.limits = limits;
+        this.elsewhere = StripeLedger.entries(system.stripe().get());
         hears = system.participants().stream().collect(Collectors.toMap(Participant::name, Participant::hears));
         hears.keySet().forEach(this::database);
     }
@@ -123,6 +128,9 @@ final class LiveArchive implements Archive {
 
     @Override
     public <T> Iterator<T> rows(Class<T> type) {
+        if (type == Entry.class && !elsewhere.isEmpty()) {
+            return ledger().stream().map(type::cast).iterator();
+        }
         Table table = table(type);
         Snapshot database = database(table.service());
         var rows = database.each(type, table.rows() + " order by " + table.order());
@@ -140,10 +148,16 @@ final class LiveArchive implements Archive {
                 all(Account.class),
                 all(Reservation.class),
                 all(Payment.class),
-                all(Entry.class),
+                ledger(),
                 all(Recipient.class),
                 all(Notification.class),
                 all(Line.class));
+    }
+
+    private List<Entry> ledger() {
+        return Stream.concat(all(Entry.class).stream(), elsewhere.stream())
+                .sorted(Comparator.comparing(Entry::orderId, Comparator.nullsFirst(Rows.BY_ID)))
+                .toList();
     }
 
     private <T> List<T> all(Class<T> type) {

@@ -3,6 +3,7 @@ package dev.warren.system.check.collect;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.stripe.StripeBooks;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.Evidence.Mailroom.Mail;
 import dev.warren.system.load.Edge;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  *
  * @param participants the services that keep inbox, outbox and dead letters as the engine does
  * @param administrator of the broker, who may read what no service may
+ * @param stripe the books of Stripe's stand-in; none without it
  * @param edges the HTTP edge of each instance, by {@code service@port}
  */
 public record LiveSystem(
@@ -30,6 +32,7 @@ public record LiveSystem(
         String vhost,
         ConnectionFactory administrator,
         Supplier<List<Mail>> mails,
+        Supplier<List<StripeBooks.Line>> stripe,
         Map<String, Edge> edges,
         Map<String, Long> pids) {
 

@@ -75,7 +75,7 @@ public final class Quiescence {
                         + (select count(*) from orders where status = 'CANCELLED' and outstanding <> 'NOTHING')""", "order-service", counts);
             count(
                     "payments that wait for the provider in",
-                    "select count(*) from payments where status in ('CAPTURING', 'REFUNDING')",
+                    "select count(*) from payments where status in ('CAPTURING', 'REFUNDING', 'REFUND_PENDING')",
                     "payment-service",
                     counts);
             count(

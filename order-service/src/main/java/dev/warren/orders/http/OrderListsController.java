@@ -1,0 +1,137 @@
+package dev.warren.orders.http;
+
+import dev.warren.edge.paging.Page;
+import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Ids;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import dev.warren.events.OrderId;
+import dev.warren.events.UserId;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.ContradictionException;
+import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.storage.Orders;
+import dev.warren.orders.support.Finding;
+import dev.warren.orders.support.Searches;
+import dev.warren.orders.support.Wait;
+import dev.warren.orders.support.WaitingOrders;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.security.annotation.Secured;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Many orders at a time: listed, found, or waiting for the same. */
+@Controller("/orders")
+@Secured({Roles.SUPPORT, Roles.OPERATOR})
+@ExecuteOn(TaskExecutors.BLOCKING)
+class OrderListsController {
+    private static final int MOST_RESENT = 500;
+
+    private final Orders orders;
+    private final Finding finding;
+    private final Searches searches;
+    private final WaitingOrders waitingOrders;
+    private final Commands<OrderInput, Order> commands;
+
+    OrderListsController(
+            Orders orders,
+            Finding finding,
+            Searches searches,
+            WaitingOrders waitingOrders,
+            Commands<OrderInput, Order> commands) {
+        this.orders = orders;
+        this.finding = finding;
+        this.searches = searches;
+        this.waitingOrders = waitingOrders;
+        this.commands = commands;
+    }
+
+    /**
+     * The caller's orders, or those of them that are a user's, or in a status.
+     *
+     * @param q for support and operators, and audited: an address, a name, an amount, a day, a payment's reference, the id of an order, user, payment or mail, or either end of an order's id
+     * @param waiting only those that wait for this, longer than usual
+     */
+    @Get
+    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
+    Page<OrderView> orders(
+            @Nullable @QueryValue String userId,
+            @Nullable @QueryValue OrderStatus status,
+            @Nullable @QueryValue String q,
+            @Nullable @QueryValue Wait waiting,
+            PageRequest page,
+            Caller caller)
+            throws SQLException {
+        var user = Optional.ofNullable(userId).map(it -> new UserId(Ids.parse("userId", it)));
+        var which = new Orders.Which(caller.only(), user, Optional.ofNullable(status)).condition();
+        if (waiting != null) {
+            which = which.and(waitingOrders.of(waiting));
+        }
+        if (q == null) {
+            return Page.of(
+                            orders.page(which, page.after(), page.limit() + 1),
+                            page,
+                            it -> it.id().value())
+                    .map(OrderView::of);
+        }
+        if (caller.only().isPresent()) {
+            throw new ProblemException(
+                    HttpStatus.FORBIDDEN,
+                    "FORBIDDEN",
+                    "q is for support and operators: without it your own orders are listed");
+        }
+        return finding.find(q, which, page, caller).map(OrderView::of);
+    }
+
+    /** The audit log: who has searched, and which orders they were shown. */
+    @Get("/searches")
+    @Secured(Roles.OPERATOR)
+    Page<Searches.Searched> searches(PageRequest page) throws SQLException {
+        return searches.page(page);
+    }
+
+    /** The orders that wait longer than usual, by cause, the longest wait first. */
+    @Get("/waiting")
+    Page<WaitingOrders.Group> waitingOrders() throws SQLException {
+        return Page.all(waitingOrders.groups());
+    }
+
+    /** @param more whether further ones wait, which the next call is for */
+    @Introspected
+    record Resent(int orders, boolean more) {}
+
+    /** Has up to 500 orders of a cause repeat their request, unless they have done so lately. */
+    @Post("/waiting/resend")
+    @Consumes(MediaType.ALL)
+    CompletionStage<Resent> resendRequests(@QueryValue Wait cause) throws SQLException {
+        var ids = orders.ids(waitingOrders.silent(cause), MOST_RESENT + 1);
+        var asked = ids.stream().limit(MOST_RESENT).map(this::resend).toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(asked).thenApply(done -> new Resent(asked.length, ids.size() > MOST_RESENT));
+    }
+
+    /** One that has got its answer meanwhile refuses, and is as it should be. */
+    private CompletableFuture<Boolean> resend(UUID id) {
+        return commands.submit(new ResendRequest(new OrderId(id)))
+                .thenApply(order -> true)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof ContradictionException
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(failure));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.warren.orders.http;
+
+import dev.warren.edge.paging.Page;
+import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Roles;
+import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.Prices;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Delete;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/** The price list. While it is empty, orders cost what they say. */
+@Controller("/prices")
+@Secured(Roles.OPERATOR)
+@ExecuteOn(TaskExecutors.BLOCKING)
+class PriceController {
+    private final Prices prices;
+    private final Pricing pricing;
+
+    PriceController(Prices prices, Pricing pricing) {
+        this.prices = prices;
+        this.pricing = pricing;
+    }
+
+    /**
+     * @param from the first moment at which it holds; ever since, if left out
+     * @param until the first moment at which it holds no more; never, if left out
+     */
+    @Introspected
+    record NewPrice(
+            @NotNull(message = OrderRequest.PRESENT)
+            @Pattern(regexp = OrderRequest.SKU, message = OrderRequest.SKU_RULE)
+            String sku,
+
+            @NotNull(message = OrderRequest.PRESENT) Money price,
+            @Nullable @Schema(format = "date-time") String from,
+            @Nullable @Schema(format = "date-time") String until) {}
+
+    @Introspected
+    record NewPrices(
+            @NotNull(message = OrderRequest.PRESENT)
+            List<@NotNull(message = OrderRequest.PRESENT) @Valid NewPrice> prices) {}
+
+    /** Past, present and future prices, in the order in which they were set. */
+    @Get
+    @Secured({Roles.SUPPORT, Roles.OPERATOR})
+    Page<Price> prices(
+            @Nullable @QueryValue @Pattern(regexp = OrderRequest.SKU, message = OrderRequest.SKU_RULE) String sku,
+            PageRequest page)
+            throws SQLException {
+        return prices.page(sku, page);
+    }
+
+    /** Replaces all prices of the articles that it names; other articles, and orders that are placed, stay as they are. */
+    @Post
+    @ApiResponse(responseCode = "204", description = "in force")
+    @ApiResponse(responseCode = "409", description = "periods overlap or are empty; nothing is changed")
+    HttpResponse<?> setPrices(@Body @Valid NewPrices body) throws SQLException {
+        var all = body.prices().stream().map(PriceController::price).toList();
+        Price.contradiction(all).ifPresent(it -> {
+            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, it);
+        });
+        return replace(all.stream().map(Price::sku).toList(), all);
+    }
+
+    /** Takes an article off the list. */
+    @Delete
+    @ApiResponse(responseCode = "204", description = "it is not on the list")
+    HttpResponse<?> removePrices(
+            @QueryValue @Pattern(regexp = OrderRequest.SKU, message = OrderRequest.SKU_RULE) String sku)
+            throws SQLException {
+        return replace(List.of(sku), List.of());
+    }
+
+    private static Price price(NewPrice it) {
+        try {
+            return new Price(it.sku(), it.price(), time("from", it.from()), time("until", it.until()));
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.invalid("prices", it.sku(), "of %s: %s".formatted(it.sku(), e.getMessage()));
+        }
+    }
+
+    /** Jackson would take a year for seconds. */
+    private static @Nullable Instant time(String field, @Nullable String text) {
+        try {
+            return text == null
+                    ? null
+                    : Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeException | ArithmeticException e) {
+            throw ProblemException.invalid(field, text, "must be a time with its zone, such as 2027-01-01T00:00:00Z");
+        }
+    }
+
+    private HttpResponse<?> replace(List<String> skus, List<Price> all) throws SQLException {
+        prices.replace(skus, all);
+        pricing.listChanged();
+        return HttpResponse.noContent();
+    }
+}

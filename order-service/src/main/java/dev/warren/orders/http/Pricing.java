@@ -1,0 +1,143 @@
+package dev.warren.orders.http;
+
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.events.Provider;
+import dev.warren.messaging.UnavailableException;
+import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.Prices;
+import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.Purchase;
+import dev.warren.orders.storage.Orders;
+import io.micronaut.http.HttpStatus;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/** Holds a request against the price list, if there is one, and against what the provider takes. Never blocks; thread-safe. */
+@Singleton
+final class Pricing {
+    /** For so long it is taken for granted that there is a list, or none: without one, orders read nothing. */
+    private static final Duration KNOWN_FOR = Duration.ofSeconds(1);
+
+    private final Prices prices;
+    private final Orders orders;
+    private final Provider provider;
+    private @Nullable CompletableFuture<Boolean> hasList;
+    private long askedAt;
+
+    Pricing(Prices prices, Orders orders, Provider provider) {
+        this.prices = prices;
+        this.orders = orders;
+        this.provider = provider;
+    }
+
+    /** The list says otherwise than the customer expects. */
+    static final class PriceChanged extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        final String field;
+        final Money price;
+
+        PriceChanged(String field, Money expected, Money price) {
+            super(
+                    "%s must be today's price, %s, but was %s: nothing is placed".formatted(field, price, expected),
+                    null,
+                    false,
+                    false);
+            this.field = field;
+            this.price = price;
+        }
+    }
+
+    private interface Reading<T> {
+        T get() throws SQLException;
+    }
+
+    CompletableFuture<OrderRequest> price(OrderRequest request, @Nullable String key) {
+        request.requireSomeItems();
+        return hasList()
+                .thenCompose(
+                        isSo -> isSo ? read(() -> listed(request, key)) : CompletableFuture.completedFuture(request));
+    }
+
+    Purchase payable(Purchase purchase) {
+        provider.refusesCharge(purchase.total()).ifPresent(rule -> {
+            throw ProblemException.invalid("total", purchase.total().getAmount().toPlainString(), rule);
+        });
+        return purchase;
+    }
+
+    synchronized void listChanged() {
+        hasList = null;
+    }
+
+    private synchronized CompletableFuture<Boolean> hasList() {
+        if (hasList == null
+                || hasList.isCompletedExceptionally()
+                || hasList.isDone() && System.nanoTime() - askedAt > KNOWN_FOR.toNanos()) {
+            askedAt = System.nanoTime();
+            hasList = read(prices::exist);
+        }
+        return hasList;
+    }
+
+    private static <T> CompletableFuture<T> read(Reading<T> reading) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return reading.get();
+                    } catch (SQLException e) {
+                        throw new UnavailableException("the price list cannot be read", Duration.ofSeconds(2), e);
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    private OrderRequest listed(OrderRequest request, @Nullable String key) throws SQLException {
+        var items = request.items();
+        Optional<Order> placed = key == null ? Optional.empty() : orders.placedUnder(request.userId(), key);
+        if (placed.isPresent()) {
+            // A repetition is compared with what was placed, whatever the list says by now.
+            var then = placed.get().purchase().placed().items();
+            return request.priced(i -> Objects.requireNonNullElse(
+                    items.get(i).unitPrice(),
+                    then.get(Math.min(i, then.size() - 1)).unitPrice()));
+        }
+        var currency = items.stream()
+                .map(OrderRequest.Item::unitPrice)
+                .filter(Objects::nonNull)
+                .map(Money::getCurrencyUnit)
+                .findFirst();
+        var today = prices.current(items.stream().map(OrderRequest.Item::sku).toList()).stream()
+                .filter(it ->
+                        currency.isEmpty() || currency.get().equals(it.price().getCurrencyUnit()))
+                .collect(Collectors.groupingBy(Price::sku));
+        return request.priced(
+                i -> only(today.getOrDefault(items.get(i).sku(), List.of()), items.get(i), "items[%s]".formatted(i)));
+    }
+
+    private static Money only(List<Price> today, OrderRequest.Item item, String at) {
+        if (today.size() != 1) {
+            throw new ProblemException(
+                            HttpStatus.CONFLICT,
+                            "NO_PRICE",
+                            today.isEmpty()
+                                    ? "%s has no price today in the order's currency: see GET /prices"
+                                            .formatted(item.sku())
+                                    : "%s has prices in several currencies: give one item's unitPrice"
+                                            .formatted(item.sku()))
+                    .at(at + ".sku", item.sku());
+        }
+        Money price = today.getFirst().price();
+        if (item.unitPrice() != null && !item.unitPrice().equals(price)) {
+            throw new PriceChanged(at + ".unitPrice", item.unitPrice(), price);
+        }
+        return price;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.warren.orders.prices;
+
+import dev.warren.events.OrderItem;
+import io.micronaut.core.annotation.Introspected;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one piece costs, tax included.
+ *
+ * @param from the first moment at which it holds; null for ever since
+ * @param until the first moment at which it holds no more; null for good
+ */
+@Introspected
+public record Price(
+        String sku,
+        Money price,
+        @Nullable Instant from,
+        @Nullable Instant until) {
+    private static final Instant END = Instant.parse("9999-12-31T23:59:59.999Z");
+    private static final Instant BEGINNING = Instant.parse("1899-01-01T00:00:00Z");
+
+    /** What keeps these from being a list, in words. */
+    public static Optional<String> contradiction(List<Price> prices) {
+        Price before = null;
+        for (Price it : sorted(prices)) {
+            if (it.begins().toEpochMilli() >= it.ends().toEpochMilli()) {
+                return Optional.of("%s must end after it begins".formatted(it));
+            }
+            if (before != null
+                    && before.sku.equals(it.sku)
+                    && before.price.isSameCurrency(it.price)
+                    && it.begins().isBefore(before.ends())) {
+                return Optional.of("%s overlaps %s: let one end where the other begins".formatted(before, it));
+            }
+            before = it;
+        }
+        return Optional.empty();
+    }
+
+    /** @throws IllegalArgumentException if no order could hold it */
+    public Price {
+        price = new OrderItem(sku, 1, price).unitPrice();
+        if (Stream.of(from, until).anyMatch(it -> it != null && (it.isBefore(BEGINNING) || it.isAfter(END)))) {
+            throw new IllegalArgumentException("from and until must be in the years 1900 to 9999");
+        }
+    }
+
+    public static List<Price> sorted(List<Price> prices) {
+        return prices.stream()
+                .sorted(Comparator.comparing(Price::sku)
+                        .thenComparing(it -> it.price.getCurrencyUnit())
+                        .thenComparing(Price::begins))
+                .toList();
+    }
+
+    private Instant begins() {
+        return from == null ? BEGINNING : from;
+    }
+
+    private Instant ends() {
+        return until == null ? END : until;
+    }
+
+    @Override
+    public String toString() {
+        return sku + " at " + price + (from == null ? "" : " from " + from) + (until == null ? "" : " until " + until);
+    }
+}

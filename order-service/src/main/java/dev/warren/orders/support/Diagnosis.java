@@ -1,0 +1,34 @@
+package dev.warren.orders.support;
+
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.events.Provider;
+import dev.warren.messaging.Messaging;
+import jakarta.inject.Singleton;
+
+/** Whom a wait is due to, by what this instance knows without asking anybody, and the one step that helps. */
+@Singleton
+record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider) {
+
+    record Advice(String waitsFor, String step, boolean resendHelps) {}
+
+    Advice of(Wait wait) {
+        String service = wait.service;
+        if (service == null) {
+            return wait == Wait.CUSTOMER
+                    ? new Advice(
+                            "the customer", "ask them to authenticate, or to choose another card, in the shop", false)
+                    : new Advice("the customer's bank", "none: a debit takes days", false);
+        }
+        if (!"up".equals(messaging.condition().get("broker"))) {
+            return new Advice("the broker", "see to it: ./warren status", false);
+        }
+        if (instances.all().stream().noneMatch(it -> it.service().equals(service))) {
+            return new Advice(service + ", which does not run", "start it: ./warren up", false);
+        }
+        String behind = provider == Provider.STRIPE ? " and Stripe" : " and its provider";
+        return new Advice(
+                service.equals("payment-service") ? service + behind : service,
+                "ask again, which does nothing twice: ./warren orders resend " + wait,
+                true);
+    }
+}

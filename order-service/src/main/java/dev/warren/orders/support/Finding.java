@@ -1,0 +1,167 @@
+package dev.warren.orders.support;
+
+import dev.warren.edge.paging.Page;
+import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Caller;
+import dev.warren.events.Catalogue;
+import dev.warren.events.EventContract;
+import dev.warren.events.NotificationId;
+import dev.warren.events.OrderId;
+import dev.warren.events.RequestType;
+import dev.warren.events.Search;
+import dev.warren.messaging.UnavailableException;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.requests.Format;
+import dev.warren.messaging.requests.Requests;
+import dev.warren.orders.saga.Order;
+import dev.warren.orders.storage.Orders;
+import dev.warren.orders.storage.Orders.Condition;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import org.joda.money.CurrencyUnit;
+import org.joda.money.Money;
+
+/** Finds orders by whatever a customer knows of them, each way by an index. Blocks on the database and on other services; thread-safe. */
+@Singleton
+public final class Finding {
+    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final int MOST_IDS = 10_000;
+    private static final int INDEXED_DIGITS = 8;
+
+    /** The newest of each value, by its own range of the index: a page costs the same whether a value has one order or a million. */
+    private static final String NEWEST_OF_EACH = """
+            id = any(array(select found.id from unnest(?) as wanted, lateral (
+                select id from orders where (%1$s, id) < (wanted, ?) and %1$s >= wanted and (%2$s) order by %1$s desc, id desc limit ?) found))""";
+
+    private final Orders orders;
+    private final Requests requests;
+    private final Searches searches;
+
+    Finding(Orders orders, Requests requests, Searches searches) {
+        this.orders = orders;
+        this.requests = requests;
+        this.searches = searches;
+    }
+
+    /** Nothing is shown that is not in the audit log. */
+    public Page<Order> find(String text, Condition filter, PageRequest page, Caller caller) throws SQLException {
+        Clue clue = Clue.of(text);
+        Condition found = switch (clue) {
+            case Clue.Id it -> withId(it.id(), filter, page);
+            case Clue.PartOfId it -> withPart(it.digits(), filter, page);
+            case Clue.Day it ->
+                placed(it.day().toEpochDay() * Duration.ofDays(1).toMillis(), Duration.ofDays(1));
+            case Clue.Amount it -> costing(it, filter, page);
+            case Clue.Reference it -> among(ask(Catalogue.PAYMENT_SEARCH, it.text()));
+            case Clue.Person it -> ofPerson(it.text(), filter, page);
+        };
+        var shown = Page.of(
+                orders.page(filter.and(found), page.after(), page.limit() + 1),
+                page,
+                it -> it.id().value());
+        searches.add(caller.name(), clue.getClass().getSimpleName(), shown.items());
+        return shown;
+    }
+
+    private Condition withId(UUID id, Condition filter, PageRequest page) throws SQLException {
+        // A mail's id has the time of its order.
+        var known = orders.ids(placed(id.getMostSignificantBits() >>> 16, Duration.ofMillis(1)), MOST_IDS).stream()
+                .filter(it -> it.equals(id) || new NotificationId(id).isAbout(new OrderId(it)))
+                .toList();
+        if (!known.isEmpty()) {
+            return among(known);
+        }
+        return orders.ids(Condition.of("user_id = ?", id), 1).isEmpty()
+                ? among(ask(Catalogue.PAYMENT_SEARCH, id.toString()))
+                : newestOfEach("user_id", Sql.ids(List.of(id)), filter, page);
+    }
+
+    private Condition withPart(String digits, Condition filter, PageRequest page) throws SQLException {
+        String end = new StringBuilder(digits).reverse().substring(0, Math.min(digits.length(), INDEXED_DIGITS));
+        var ending = orders.ids(
+                Condition.of(
+                        "reverse(right(id::text, 8)) collate \"C\" between ? and ? and replace(id::text, '-', '') like ?",
+                        end,
+                        end + "g",
+                        "%" + digits),
+                MOST_IDS);
+        var beginning = Condition.of("id between rpad(?, 32, '0')::uuid and rpad(?, 32, 'f')::uuid", digits, digits);
+        var all = new ArrayList<>(ending);
+        orders.page(
+                        filter.and(digits.matches("[a-f]+") ? ofPerson(digits, filter, page) : beginning),
+                        page.after(),
+                        page.limit() + 1)
+                .forEach(it -> all.add(it.id().value()));
+        return among(all);
+    }
+
+    /** An id begins with the milliseconds at which it was made. */
+    private static Condition placed(long fromMillis, Duration within) {
+        return Condition.of(
+                "id >= ? and id < ?",
+                new UUID(fromMillis << 16, 0),
+                new UUID((fromMillis + within.toMillis()) << 16, 0));
+    }
+
+    private static Condition costing(Clue.Amount clue, Condition filter, PageRequest page) {
+        var totals = (clue.currency() == null ? CurrencyUnit.registeredCurrencies() : List.of(clue.currency()))
+                .stream()
+                        .filter(it -> clue.amount().stripTrailingZeros().scale() <= it.getDecimalPlaces())
+                        .map(it -> Money.of(it, clue.amount().stripTrailingZeros()))
+                        .toList();
+        var exactly = Condition.of(
+                "currency || total_minor = any(?)",
+                Sql.array("text", totals, it -> it.getCurrencyUnit().getCode() + it.getAmountMinorLong()));
+        return newestOfEach(
+                "total_minor",
+                Sql.array(
+                        "bigint",
+                        totals.stream()
+                                .map(Money::getAmountMinorLong)
+                                .distinct()
+                                .toList(),
+                        it -> it),
+                filter.and(exactly),
+                page);
+    }
+
+    private Condition ofPerson(String text, Condition filter, PageRequest page) {
+        var users = ask(Catalogue.USER_SEARCH, text);
+        if (users.size() > Search.MOST_HITS) {
+            throw ProblemException.invalid(
+                    "q",
+                    null,
+                    "matches more than %s people: give more of the name, or the address".formatted(Search.MOST_HITS));
+        }
+        return newestOfEach("user_id", Sql.ids(users), filter, page);
+    }
+
+    private static Condition newestOfEach(String column, Sql.Values wanted, Condition filter, PageRequest page) {
+        var values = new ArrayList<Object>(List.of(wanted, page.after().orElse(Orders.ABOVE_ALL)));
+        values.addAll(filter.values());
+        values.add(page.limit() + 1);
+        return new Condition(NEWEST_OF_EACH.formatted(column, filter.sql()), values);
+    }
+
+    private static Condition among(List<UUID> ids) {
+        return Condition.of("id = any(?)", Sql.ids(ids));
+    }
+
+    /** No answer is not the same as nobody. */
+    private List<UUID> ask(RequestType<Search, Search.Hits> type, String text) {
+        try {
+            return requests.ask(EventContract.request(type), new Search(text), ANSWER, Format.JSON)
+                    .join()
+                    .ids();
+        } catch (CompletionException e) {
+            throw new UnavailableException(
+                    "nobody answers " + type.name() + "; orders are still found by id, amount and day", ANSWER, e);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.warren.orders.support;
+
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.database.Sql;
+import dev.warren.orders.storage.Orders.Condition;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.core.bind.annotation.Bindable;
+import io.micronaut.scheduling.annotation.Scheduled;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The orders that wait longer than usual, by cause; also as the gauge {@code warren.orders.waiting}. Blocks on the database; thread-safe. */
+@Context
+public final class WaitingOrders {
+    private static final Logger log = LoggerFactory.getLogger(WaitingOrders.class);
+    private static final String WAIT = """
+            case when status = 'PLACED' then 'CREDIT' when deadline is not null then coalesce(upper(delayed_by), 'PAYMENT')
+                 when outstanding = 'REFUND' then 'REFUND' else 'RELEASE' end""";
+    private static final String LONG =
+            "(deadline is not null and placed_at < ? or outstanding <> 'NOTHING' and updated_at < ?)";
+    private static final String GROUPS = """
+            select %s as wait, count(*), min(case when deadline is null then updated_at else placed_at end) as since, min(deadline) as first_end
+            from orders where %s group by 1 order by since""".formatted(WAIT, LONG);
+
+    private final DataSource database;
+    private final Clock clock;
+    private final Duration usual;
+    private final Diagnosis diagnosis;
+    private volatile List<Group> counted = List.of();
+
+    /**
+     * Orders that wait for the same; {@code GET /orders?waiting=} lists them.
+     *
+     * @param waitsFor whom, in words
+     * @param since when the oldest of them began to wait
+     * @param end how each ends if nobody does anything
+     * @param firstEnd when the first of them is given up; null if none is
+     * @param step what helps
+     * @param resendHelps whether that is {@code POST /orders/waiting/resend}
+     */
+    @Introspected
+    public record Group(
+            Wait cause,
+            long orders,
+            String waitsFor,
+            Instant since,
+            String end,
+            @Nullable Instant firstEnd,
+            String step,
+            boolean resendHelps) {}
+
+    WaitingOrders(DataSource database, Clock clock, WaitSettings settings, Diagnosis diagnosis, MeterRegistry meters) {
+        this.database = database;
+        this.clock = clock;
+        this.usual = settings.usualWait();
+        this.diagnosis = diagnosis;
+        for (Wait wait : Wait.values()) {
+            Gauge.builder(
+                            "warren.orders.waiting",
+                            () -> counted.stream()
+                                    .filter(it -> it.cause() == wait)
+                                    .mapToLong(Group::orders)
+                                    .sum())
+                    .description("Orders that wait longer than usual")
+                    .tag("cause", wait.name())
+                    .register(meters);
+        }
+    }
+
+    @Scheduled(initialDelay = "15s", fixedDelay = "15s")
+    void count() {
+        try {
+            counted = groups();
+        } catch (SQLException e) {
+            log.debug("waiting orders cannot be counted: {}", e.getMessage());
+        }
+    }
+
+    /** The longest wait first. */
+    public List<Group> groups() throws SQLException {
+        Instant before = clock.instant().minus(usual);
+        return Sql.select(
+                database,
+                GROUPS,
+                row -> {
+                    Wait wait = row.constant(Wait.class, "wait");
+                    var advice = diagnosis.of(wait);
+                    return new Group(
+                            wait,
+                            row.number("count"),
+                            advice.waitsFor(),
+                            row.time("since"),
+                            wait.end,
+                            row.time("first_end"),
+                            advice.step(),
+                            advice.resendHelps());
+                },
+                before,
+                before);
+    }
+
+    /** Those of a group, found by the indexes of the few that wait. */
+    public Condition of(Wait wait) {
+        Instant before = clock.instant().minus(usual);
+        return Condition.of(
+                "id = any(array(select id from orders where %s and %s = ?))".formatted(LONG, WAIT),
+                before,
+                before,
+                wait);
+    }
+
+    /** Those of them that have not asked again lately. */
+    public Condition silent(Wait wait) {
+        return of(wait).and(Condition.of("updated_at < ?", clock.instant().minus(usual)));
+    }
+
+    /**
+     * Under {@code orders}.
+     *
+     * @param usualWait how long an order may wait before it is listed as waiting, 1 ms to 24 h
+     */
+    @ConfigurationProperties("orders")
+    record WaitSettings(@Bindable(defaultValue = "30s") Duration usualWait) {
+        WaitSettings {
+            Settings.between("orders.usual-wait", usualWait, Duration.ofMillis(1), Duration.ofHours(24));
+        }
+    }
+}

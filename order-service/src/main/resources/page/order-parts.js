@@ -1,0 +1,72 @@
+// What other services know of an order, and what support can do about it.
+
+import { ask, open } from "./dialog.js";
+import { h, table } from "./dom.js";
+import { because, clock, money, shortId } from "./words.js";
+
+const ACTIONS = { AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "choose another card" };
+const status = (it) => it.status + (it.reason ? `: ${because(it.reason)}` : "");
+
+export function titled(title, { items, trouble }, ...content) {
+  const none = h("p", { class: "soft" }, "None yet.");
+  return [h("h3", {}, title), trouble ? h("p", { class: "problem" }, trouble) : items.length === 0 ? none : h("div", {}, ...content)];
+}
+
+/** @param {() => Promise} reload shows the order as it is then */
+export function orderParts({ api, say }, reload) {
+  const button = (text, action, attributes = {}) =>
+    h("button", { type: "button", ...attributes, onclick: () => action().catch((problem) => say(problem.message, true)) }, text);
+
+  /** A button that asks first, and does it with what was typed. */
+  const asking = (question, deed, attributes) => button(`${question.action}…`, async () => {
+    const typed = await ask(question);
+    if (typed !== null) {
+      await deed(typed);
+      await reload();
+    }
+  }, attributes);
+
+  function payment(it) {
+    const waits = it.action ? `: to ${ACTIONS[it.action]} until ${clock(it.until)}` : "";
+    const rows = [
+      ["Payment", money(it.amount), status(it) + waits, it.providerReference ?? ""],
+      ...it.refunds.map((refund) => ["Refund", money(refund.amount), refund.status, refund.reference ?? ""]),
+      ...it.disputes.map((dispute) => ["Dispute", money(dispute.amount), dispute.outcome ?? `OPEN: answer until ${clock(dispute.until)}`, dispute.reference]),
+    ];
+    const { currency } = it.amount;
+    const refund = asking(
+      { title: "Give money back?", text: `${money(it.amount)} were paid. The order stays as it is.`, action: "Refund", input: `Amount in ${currency}` },
+      // Whoever tries again without having seen a new refund means the same one.
+      (typed) => api.post(`/payments/${it.id}/refunds`, { amount: { amount: typed.replace(",", "."), currency } }, { "Idempotency-Key": `page-${it.refunds.length}` }),
+      { class: "operators" });
+    const retry = asking(
+      { title: "Ask the provider again?", text: "Look at its books first: the money must not have moved in another way.", action: "Retry" },
+      () => api.post(`/payments/${it.id}/retry`), { class: "operators" });
+    return h("div", {},
+      table("Payments of the order", ["What", "Amount", "Status", "The provider calls it"], rows, { id: "order-payment" }),
+      h("p", {}, { CAPTURED: refund, REFUND_FAILED: retry, UNRESOLVED: retry }[it.status]));
+  }
+
+  function mail(it) {
+    const read = button("Read", async () => {
+      const { subject, text } = await api.get(`/notifications/${it.id}/text`);
+      open(subject, h("p", { class: "mail" }, text), h("form", { method: "dialog" }, h("button", {}, "Close")));
+    });
+    const again = asking(
+      { title: "Send the mail again?", text: "It goes to the address that the customer has today.", action: "Send again" },
+      () => api.post(`/notifications/${it.id}/resend`));
+    return [it.template, it.channel, status(it), clock(it.updatedAt), h("div", { class: "row" }, read, again)];
+  }
+
+  const customer = ({ name, email, credit }) => h("p", { id: "order-customer" }, `${name}, ${email}; ${money(credit.available)} of ${money(credit.limit)} credit left`);
+  const note = (it) => h("p", { class: "mail" }, h("span", { class: "soft" }, `${clock(it.at)}, ${it.byWhom}, on ${shortId(it.orderId)}: `), it.text);
+
+  return ({ order, user, payments, notifications, notes }) => [
+    ...titled("Customer", user, user.items.map(customer)),
+    ...titled("Payment", payments, payments.items.map(payment)),
+    ...titled("Notifications", notifications, table("Notifications about the order", ["About", "By", "Status", "Since", "Do"], notifications.items.map(mail))),
+    ...(notes.trouble ? [] : [...titled("Notes", notes, notes.items.map(note)), asking(
+      { title: "A note on this order", text: "For support and operators; it is erased with the customer.", action: "Add a note", input: "Note" },
+      (text) => api.post(`/users/${order.userId}/notes`, { orderId: order.id, text }))]),
+  ];
+}

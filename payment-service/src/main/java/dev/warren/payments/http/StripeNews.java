@@ -1,0 +1,95 @@
+package dev.warren.payments.http;
+
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.events.OrderId;
+import dev.warren.messaging.Commands;
+import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.provider.OutcomeUnknownException;
+import dev.warren.payments.provider.stripe.StripeEvents;
+import dev.warren.payments.storage.Payments;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Header;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.scheduling.annotation.Scheduled;
+import io.micronaut.security.annotation.Secured;
+import io.micronaut.security.rules.SecurityRule;
+import io.swagger.v3.oas.annotations.Hidden;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has a payment looked at whenever Stripe has news of it: at once by webhook, and by a sweep in case that is lost. */
+@Hidden
+@Controller("/webhooks/stripe")
+@Secured(SecurityRule.IS_ANONYMOUS)
+@Requires(property = "payments.provider", pattern = "(?i)stripe")
+final class StripeNews {
+    private static final Logger log = LoggerFactory.getLogger(StripeNews.class);
+    /** For clocks that differ, events that are listed late, and payments that were busy when their news came. */
+    private static final Duration OVERLAP = Duration.ofMinutes(30);
+
+    private final StripeEvents events;
+    private final Payments payments;
+    private final Commands<PaymentInput, Payment> commands;
+    private Instant swept;
+
+    StripeNews(StripeEvents events, Payments payments, Commands<PaymentInput, Payment> commands) {
+        this.events = events;
+        this.payments = payments;
+        this.commands = commands;
+        this.swept = events.clock().instant().minus(StripeEvents.KEPT);
+    }
+
+    /** Answered once the wish to look is committed; after anything else Stripe sends it again. */
+    @Post
+    @Consumes(MediaType.ALL)
+    @ExecuteOn(TaskExecutors.BLOCKING)
+    CompletionStage<HttpResponse<?>> receive(
+            @Body byte[] body, @Header(value = "Stripe-Signature", defaultValue = "none") String signature)
+            throws SQLException {
+        var signal = events.verified(new String(body, StandardCharsets.UTF_8), signature)
+                .orElseThrow(
+                        () -> new ProblemException(
+                                HttpStatus.BAD_REQUEST,
+                                "WEBHOOK_REFUSED",
+                                "a webhook must be signed with payments.stripe.webhook-secret within the last 300 s, in the mode of payments.stripe.live"));
+        return look(signal).thenApply(done -> HttpResponse.noContent());
+    }
+
+    @Scheduled(fixedDelay = "${payments.stripe.sweep-interval:5m}")
+    void sweep() {
+        Instant begun = events.clock().instant();
+        try {
+            for (var signal : events.since(swept.minus(OVERLAP))) {
+                look(signal).join();
+            }
+            swept = begun;
+        } catch (OutcomeUnknownException | SQLException | CompletionException e) {
+            log.warn("Stripe's news since {} wait for the next sweep: {}", swept, e.getMessage());
+        }
+    }
+
+    /** The account may have payments that are not ours. */
+    private CompletableFuture<?> look(StripeEvents.Signal signal) throws SQLException {
+        var payment = payments.withReference(signal.reference());
+        return payment.isEmpty()
+                ? CompletableFuture.completedFuture(signal)
+                : commands.submit(new Signalled(new OrderId(payment.get().orderId()), signal.isAboutReturns()));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.warren.payments.provider;
+
+import dev.warren.events.OrderId;
+import dev.warren.events.UserId;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Money to be taken.
+ *
+ * @param method how the user pays, in the provider's words
+ * @param attempt which method of this order that is, from 1
+ * @param reference what the provider has opened for the order; null before that
+ */
+public record Charge(
+        OrderId orderId,
+        UserId userId,
+        Money amount,
+        String method,
+        int attempt,
+        @Nullable String reference) {
+
+    /** The idempotency key until there is a reference: one for each order, whatever becomes of this service's memory. */
+    public String key() {
+        return "capture-" + orderId;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.warren.payments.provider;
+
+import dev.warren.events.PaymentStep;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+
+/** The ways by which the money of a capture goes back, oldest first. Immutable. */
+public record Returns(List<Refund> refunds, List<Dispute> disputes) {
+    public static final Returns NONE = new Returns(List.of(), List.of());
+
+    /** What the provider has a name for counts more than what it seemed to refuse. */
+    private static final Comparator<Refund> LATER_REFUND =
+            Comparator.comparing((Refund it) -> it.reference() != null).thenComparing(Refund::status);
+
+    /** One that was lost can still be won. */
+    private static final Comparator<Dispute> LATER_DISPUTE =
+            Comparator.comparing(Dispute::outcome, Comparator.nullsFirst(Comparator.reverseOrder()));
+
+    public static Returns of(Refund refund) {
+        return new Returns(List.of(refund), List.of());
+    }
+
+    /** With whatever the news add; news come late, twice and in any order. */
+    public Returns with(Returns news) {
+        var byKey = new LinkedHashMap<String, Refund>();
+        Stream.concat(refunds.stream(), news.refunds.stream())
+                .forEach(it -> byKey.merge(it.key(), it, BinaryOperator.maxBy(LATER_REFUND)));
+        var byReference = new LinkedHashMap<String, Dispute>();
+        Stream.concat(disputes.stream(), news.disputes.stream())
+                .forEach(it -> byReference.merge(it.reference(), it, BinaryOperator.maxBy(LATER_DISPUTE)));
+        return new Returns(List.copyOf(byKey.values()), List.copyOf(byReference.values()));
+    }
+
+    public Optional<Refund> refund(String key) {
+        return refunds.stream().filter(it -> it.key().equals(key)).findFirst();
+    }
+
+    public List<Refund> refunds(RefundStatus status) {
+        return refunds.stream().filter(it -> it.status() == status).toList();
+    }
+
+    public boolean has(RefundStatus status) {
+        return !refunds(status).isEmpty();
+    }
+
+    public boolean hasOpenDispute() {
+        return disputes.stream().anyMatch(it -> it.outcome() == null);
+    }
+
+    /** What the shop keeps of a capture; less than nothing if a refunded one was disputed all the same. */
+    public Money left(Money captured) {
+        return captured.minus(refunds.stream()
+                        .filter(Refund::counts)
+                        .map(Refund::amount)
+                        .toList())
+                .minus(disputes.stream()
+                        .filter(it -> it.outcome() == PaymentStep.Outcome.LOST)
+                        .map(it -> it.amount().isSameCurrency(captured) ? it.amount() : captured)
+                        .toList());
+    }
+}

@@ -1,0 +1,181 @@
+package dev.warren.payments.provider.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiConnectionException;
+import com.stripe.exception.StripeException;
+import com.stripe.net.HttpClient;
+import com.stripe.net.HttpURLConnectionClient;
+import com.stripe.net.RequestOptions;
+import com.stripe.net.StripeRequest;
+import com.stripe.net.StripeResponse;
+import com.stripe.service.V1Services;
+import dev.warren.messaging.database.Failures;
+import dev.warren.payments.provider.OutcomeUnknownException;
+import io.github.bucket4j.Bucket;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.joda.money.CurrencyUnit;
+import org.joda.money.Money;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How Stripe is asked: within its limits, under keys, and with its errors told apart. Thread-safe. */
+public final class StripeApi {
+    private static final Logger log = LoggerFactory.getLogger(StripeApi.class);
+
+    private final V1Services services;
+
+    static {
+        // The library writes the indexes of lists and the times of signatures with the digits of the default locale.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+    }
+
+    interface Write<T> {
+        T under(RequestOptions key) throws StripeException;
+    }
+
+    /** @param http the way to Stripe */
+    public StripeApi(StripeSettings settings, Duration timeout, HttpClient http) {
+        StripeSettings.require(settings.key() != null, "key must be set when payments.provider is stripe");
+        int millis = (int) timeout.toMillis();
+        services = StripeClient.builder()
+                .setApiKey(settings.key())
+                .setApiBase(settings.url())
+                .setConnectTimeout(millis)
+                .setReadTimeout(millis)
+                .setMaxNetworkRetries(0)
+                .setHttpClient(http)
+                .build()
+                .v1();
+    }
+
+    public StripeApi(StripeSettings settings, Duration timeout) {
+        this(settings, timeout, new Paced(settings.rate()));
+    }
+
+    V1Services v1() {
+        return services;
+    }
+
+    static <T> T write(String key, Write<T> write) throws StripeException {
+        return write.under(RequestOptions.builder().setIdempotencyKey(key).build());
+    }
+
+    /**
+     * A key that was answered with a 500 is answered so for a day. This takes another then, and is only for what the state of the intent keeps
+     * from moving money twice.
+     */
+    static <T> T insist(String key, Write<T> write) throws StripeException {
+        try {
+            return write(key, write);
+        } catch (StripeException e) {
+            if (!isStoredFailure(e)) {
+                throw e;
+            }
+            return write(key + "-" + UUID.randomUUID(), write);
+        }
+    }
+
+    static boolean isStoredFailure(StripeException e) {
+        return status(e) >= 500
+                && e.getStripeError() != null
+                && e.getStripeError()
+                        .getLastResponse()
+                        .headers()
+                        .firstValue("Idempotent-Replayed")
+                        .isPresent();
+    }
+
+    /** Returns if Stripe has understood the request and has not done it. */
+    static void requireRefusal(StripeException e, String about) throws StripeException {
+        if (!isRefusal(e)) {
+            throw e;
+        }
+        if (status(e) != 400 || "payment_intent_unexpected_state".equals(e.getCode())) {
+            log.info("{}: {}", about, inWords(e));
+        } else {
+            log.error(
+                    "STRIPE_REFUSED: {}: {}, about the parameter {}",
+                    about,
+                    inWords(e),
+                    e.getStripeError().getParam());
+        }
+    }
+
+    private static boolean isRefusal(StripeException e) {
+        return Set.of(400, 402, 404).contains(status(e))
+                && e.getStripeError() != null
+                && !"idempotency_error".equals(e.getStripeError().getType())
+                && !"rate_limit".equals(e.getCode());
+    }
+
+    static boolean isAboutKey(StripeException e) {
+        return status(e) == 401 || status(e) == 403;
+    }
+
+    static OutcomeUnknownException unknown(StripeException e) {
+        return new OutcomeUnknownException(
+                (isAboutKey(e) ? "STRIPE_KEY_REFUSED: check payments.stripe.key and its rights; " : "") + inWords(e));
+    }
+
+    /** Never the library's message: it may quote the key or a whole intent, with its client secret. */
+    static String inWords(StripeException e) {
+        return status(e) == 0
+                ? "Stripe did not answer (%s)"
+                        .formatted(Failures.deepest(e).getClass().getSimpleName())
+                : "Stripe answered %s %s to request %s"
+                        .formatted(
+                                status(e), Objects.requireNonNullElse(e.getCode(), "without a code"), e.getRequestId());
+    }
+
+    private static int status(StripeException e) {
+        return Objects.requireNonNullElse(e.getStatusCode(), 0);
+    }
+
+    static long minor(Money amount) {
+        return amount.getAmount()
+                .movePointRight(decimals(amount.getCurrencyUnit()))
+                .longValueExact();
+    }
+
+    static Money money(long minor, String currency) {
+        var unit = CurrencyUnit.of(currency.toUpperCase(Locale.ROOT));
+        return Money.of(unit, BigDecimal.valueOf(minor, decimals(unit)), RoundingMode.UNNECESSARY);
+    }
+
+    /** Where Stripe differs from ISO 4217. */
+    private static int decimals(CurrencyUnit currency) {
+        return switch (currency.getCode()) {
+            case "ISK", "UGX" -> 2;
+            case "MGA" -> 0;
+            default -> currency.getDecimalPlaces();
+        };
+    }
+
+    /** Waits for its turn rather than be answered 429. */
+    private static final class Paced extends HttpURLConnectionClient {
+        private final Bucket turns;
+
+        Paced(int perSecond) {
+            turns = Bucket.builder()
+                    .addLimit(it -> it.capacity(1).refillGreedy(perSecond, Duration.ofSeconds(1)))
+                    .build();
+        }
+
+        @Override
+        public StripeResponse request(StripeRequest request) throws ApiConnectionException {
+            turns.asBlocking().consumeUninterruptibly(1);
+            try {
+                return super.request(request);
+            } catch (NullPointerException e) {
+                // How the library takes an error without a body, such as a proxy's 502.
+                throw new ApiConnectionException("an empty answer", e);
+            }
+        }
+    }
+}

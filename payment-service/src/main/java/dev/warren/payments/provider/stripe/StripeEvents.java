@@ -1,0 +1,106 @@
+package dev.warren.payments.provider.stripe;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.stripe.exception.SignatureVerificationException;
+import com.stripe.exception.StripeException;
+import com.stripe.net.Webhook;
+import com.stripe.param.EventListParams;
+import dev.warren.payments.provider.OutcomeUnknownException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stripe's events, pushed or asked for. Of each only the payment that it names counts, so order and repetition do not. Thread-safe. */
+public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) {
+    /** How long Stripe keeps them. */
+    public static final Duration KEPT = Duration.ofDays(30);
+
+    private static final Logger log = LoggerFactory.getLogger(StripeEvents.class);
+    private static final JsonMapper JSON = new JsonMapper();
+    /** What can happen to a payment that waits for nothing, and so does not ask by itself. */
+    private static final List<String> UNAWAITED =
+            List.of("refund.created", "refund.failed", "charge.dispute.created", "charge.dispute.closed");
+
+    /** @param reference of the payment; empty if the event is about none */
+    public record Signal(String reference, boolean isAboutReturns) {
+        static Signal of(JsonNode event) {
+            JsonNode about = event.at("/data/object");
+            boolean isIntent = about.path("object").asText().equals("payment_intent");
+            return new Signal(about.path(isIntent ? "id" : "payment_intent").asText(""), !isIntent);
+        }
+    }
+
+    /** Refuses the start if Stripe refuses the key. That Stripe is away keeps nobody from starting. */
+    public void requireKey() {
+        try {
+            api.v1().events().list(EventListParams.builder().setLimit(1L).build());
+            api.v1().paymentIntents().list();
+            api.v1().refunds().list();
+            api.v1().disputes().list();
+        } catch (StripeException e) {
+            StripeSettings.require(
+                    !StripeApi.isAboutKey(e),
+                    "key must be known to Stripe and have the rights of docs/payments.md, but " + StripeApi.inWords(e));
+            log.warn("the key could not be tried: {}", StripeApi.inWords(e));
+        }
+    }
+
+    /** @return empty unless the endpoint's secret has signed it within the last five minutes, and it is of our mode */
+    public Optional<Signal> verified(String body, String signature) {
+        if (settings.webhookSecret() == null) {
+            return Optional.empty();
+        }
+        try {
+            Webhook.Signature.verifyHeader(body, signature, settings.webhookSecret(), Webhook.DEFAULT_TOLERANCE, clock);
+            JsonNode event = JSON.readTree(body);
+            return event.path("livemode").asBoolean() == settings.live()
+                    ? Optional.of(Signal.of(event))
+                    : Optional.empty();
+        } catch (SignatureVerificationException
+                | JsonProcessingException
+                | NumberFormatException
+                | IndexOutOfBoundsException notStripes) {
+            return Optional.empty();
+        }
+    }
+
+    /** @throws OutcomeUnknownException if Stripe does not tell */
+    public Set<Signal> since(Instant time) {
+        var signals = new LinkedHashSet<Signal>();
+        var which = EventListParams.builder()
+                .addAllType(UNAWAITED)
+                .setLimit(100L)
+                .setCreated(EventListParams.Created.builder()
+                        .setGte(time.getEpochSecond())
+                        .build());
+        try {
+            while (true) {
+                var page = api.v1().events().list(which.build());
+                // As it came: the library binds the objects of its own API version only.
+                for (JsonNode event :
+                        JSON.readTree(page.getLastResponse().body()).path("data")) {
+                    if (!event.path("type").asText().equals("refund.created")
+                            || !event.at("/data/object/metadata").has(StripeReturns.KEY)) {
+                        signals.add(Signal.of(event));
+                    }
+                }
+                if (!page.getHasMore()) {
+                    return signals;
+                }
+                which.setStartingAfter(page.getData().getLast().getId());
+            }
+        } catch (StripeException e) {
+            throw StripeApi.unknown(e);
+        } catch (JsonProcessingException e) {
+            throw new OutcomeUnknownException("Stripe's events are no JSON");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package dev.warren.payments.provider.stripe;
+
+import com.stripe.exception.StripeException;
+import com.stripe.param.DisputeListParams;
+import com.stripe.param.RefundCreateParams;
+import com.stripe.param.RefundListParams;
+import dev.warren.events.PaymentStep;
+import dev.warren.payments.provider.Dispute;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.joda.money.Money;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Refunds and disputes. A refund carries its key as metadata, by which it is found after Stripe has forgotten the key. */
+record StripeReturns(StripeApi api) {
+    private static final Logger log = LoggerFactory.getLogger(StripeReturns.class);
+    static final String KEY = "warren_key";
+    private static final long PAGE = 100;
+
+    Refund refund(String key, String intent, Money amount) throws StripeException {
+        if (!intent.startsWith("pi_")) {
+            log.error("{}: {} was captured by another provider, and must be given back there", key, intent);
+            return new Refund(key, amount, RefundStatus.FAILED, null);
+        }
+        var made = refunds(intent).refund(key);
+        try {
+            return made.isPresent() ? made.get() : create(key, intent, amount);
+        } catch (StripeException e) {
+            StripeApi.requireRefusal(e, key);
+            return new Refund(key, amount, RefundStatus.FAILED, null);
+        }
+    }
+
+    private Refund create(String key, String intent, Money amount) throws StripeException {
+        var refund = RefundCreateParams.builder()
+                .setPaymentIntent(intent)
+                .setAmount(StripeApi.minor(amount))
+                .putMetadata(KEY, key)
+                .build();
+        StripeApi.Write<Refund> create = options -> read(api.v1().refunds().create(refund, options));
+        try {
+            return StripeApi.write(key, create);
+        } catch (StripeException e) {
+            if (!StripeApi.isStoredFailure(e)) {
+                throw e;
+            }
+        }
+        // What was answered with a 500 may yet be carried out. Another key is safe only if too little was paid for
+        // both.
+        if (2 * StripeApi.minor(amount)
+                > api.v1().paymentIntents().retrieve(intent).getAmount()) {
+            try {
+                return StripeApi.write(key + "-" + UUID.randomUUID(), create);
+            } catch (StripeException e) {
+                StripeApi.requireRefusal(e, key);
+            }
+        }
+        return new Refund(key, amount, RefundStatus.ASKED, null);
+    }
+
+    Returns look(String intent) throws StripeException {
+        var disputes = api.v1()
+                .disputes()
+                .list(DisputeListParams.builder()
+                        .setPaymentIntent(intent)
+                        .setLimit(PAGE)
+                        .build());
+        return new Returns(
+                refunds(intent).refunds(),
+                disputes.getData().reversed().stream().map(StripeReturns::read).toList());
+    }
+
+    private Returns refunds(String intent) throws StripeException {
+        var all = new ArrayList<Refund>();
+        var which = RefundListParams.builder().setPaymentIntent(intent).setLimit(PAGE);
+        while (true) {
+            var page = api.v1().refunds().list(which.build());
+            page.getData().forEach(it -> all.add(read(it)));
+            if (!page.getHasMore()) {
+                return new Returns(all.reversed(), List.of());
+            }
+            which.setStartingAfter(page.getData().getLast().getId());
+        }
+    }
+
+    private static Refund read(com.stripe.model.Refund it) {
+        var status = switch (it.getStatus()) {
+            case "succeeded" -> RefundStatus.SUCCEEDED;
+            case "failed", "canceled" -> RefundStatus.FAILED;
+            default -> RefundStatus.PENDING;
+        };
+        return new Refund(
+                it.getMetadata().getOrDefault(KEY, it.getId()),
+                StripeApi.money(it.getAmount(), it.getCurrency()),
+                status,
+                it.getId());
+    }
+
+    private static Dispute read(com.stripe.model.Dispute it) {
+        var outcome = switch (it.getStatus()) {
+            case "lost" -> PaymentStep.Outcome.LOST;
+            case "won", "warning_closed" -> PaymentStep.Outcome.WON;
+            // Some are prevented by giving the money back.
+            case "prevented" ->
+                it.getBalanceTransactions().stream().anyMatch(moved -> moved.getAmount() < 0)
+                        ? PaymentStep.Outcome.LOST
+                        : PaymentStep.Outcome.WON;
+            default -> null;
+        };
+        // Where the bank takes no answer, there is no last day.
+        long until = Math.max(Objects.requireNonNullElse(it.getEvidenceDetails().getDueBy(), 0L), it.getCreated());
+        return new Dispute(
+                it.getId(), StripeApi.money(it.getAmount(), it.getCurrency()), Instant.ofEpochSecond(until), outcome);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.warren.payments.storage;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.warren.events.ContractModule;
+import dev.warren.payments.domain.Attempt;
+import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Payment.Receipt;
+import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.Returns;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The column {@code details}: JSON of what the other columns cannot say. It is null for a payment that goes the usual way, captured at once and
+ * refunded whole, which is all that earlier releases write and read.
+ */
+final class Details {
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(ContractModule.forEvents())
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private Details() {}
+
+    record OfCapturing(Attempt attempt, long sequence) {
+        static OfCapturing usual(Bill bill) {
+            return new OfCapturing(Attempt.first(bill), 0);
+        }
+    }
+
+    /** @param returnedMinor the sum of the returns, for whoever checks the books */
+    record OfCaptured(Returns returns, long sequence, long returnedMinor) {
+        static OfCaptured of(Bill bill, Returns returns, long sequence) {
+            return new OfCaptured(
+                    returns,
+                    sequence,
+                    bill.amount().minus(returns.left(bill.amount())).getAmountMinorLong());
+        }
+
+        static OfCaptured usual(Bill bill, Receipt receipt, PaymentStatus status) {
+            RefundStatus whole = switch (status) {
+                case REFUNDING, UNRESOLVED -> RefundStatus.ASKED;
+                case REFUNDED -> RefundStatus.SUCCEEDED;
+                case REFUND_FAILED -> RefundStatus.FAILED;
+                default -> null;
+            };
+            return of(
+                    bill,
+                    whole == null
+                            ? Returns.NONE
+                            : Returns.of(new Refund(bill.refundKey(), bill.amount(), whole, receipt.refund())),
+                    receipt.answer().sequence());
+        }
+    }
+
+    static <T extends Record> @Nullable String write(T details, T usual) {
+        return details.equals(usual) ? null : JSON.valueToTree(details).toString();
+    }
+
+    static <T extends Record> T read(@Nullable String details, T usual) {
+        try {
+            return details == null ? usual : JSON.readerFor(usual.getClass()).readValue(details);
+        } catch (JsonProcessingException changed) {
+            throw new IllegalStateException("payments.details holds what this service did not write", changed);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.warren.system.check.collect;
+
+import dev.warren.local.stripe.StripeBooks;
+import dev.warren.system.check.Amount;
+import dev.warren.system.check.Books.Entry;
+import java.time.Instant;
+import java.util.List;
+
+/** The books of Stripe's stand-in, in the checker's words. */
+public final class StripeLedger {
+    private StripeLedger() {}
+
+    public static List<Entry> entries(List<StripeBooks.Line> lines) {
+        return lines.stream()
+                .map(it -> new Entry(
+                        it.reference(),
+                        it.kind(),
+                        it.order(),
+                        it.reference(),
+                        new Amount(minor(it), it.currency()),
+                        it.kind().equals("REFUND") ? it.intent() : null,
+                        Instant.ofEpochMilli(it.atMillis())))
+                .toList();
+    }
+
+    private static long minor(StripeBooks.Line line) {
+        return switch (line.currency()) {
+            case "ISK", "UGX" -> line.amount() / 100;
+            case "MGA" -> line.amount() * 100;
+            default -> line.amount();
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package dev.warren.system.launcher;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.LocalException;
+import dev.warren.system.load.Edge;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Commands' calls to a service. What is refused is a {@link LocalException} with the service's own words. */
+final class Asking {
+    private Asking() {}
+
+    interface Call {
+        Edge.Answer answer() throws IOException;
+    }
+
+    static String parameter(String name, Optional<String> value) {
+        return value.map(it -> "&" + name + "=" + URLEncoder.encode(it, StandardCharsets.UTF_8))
+                .orElse("");
+    }
+
+    static JsonNode done(Call call) {
+        var answer = answer(call);
+        if (answer.status() / 100 != 2) {
+            throw new LocalException(
+                    answer.body().path("code").asText("REFUSED"),
+                    answer.body().path("detail").asText());
+        }
+        return answer.body();
+    }
+
+    static Edge.Answer answer(Call call) {
+        try {
+            return call.answer();
+        } catch (IOException e) {
+            throw new LocalException(
+                    "NO_ANSWER", "a service does not answer (%s): see ./warren status".formatted(e.getMessage()), e);
+        }
+    }
+}

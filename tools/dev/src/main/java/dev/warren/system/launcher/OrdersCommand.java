@@ -1,0 +1,136 @@
+package dev.warren.system.launcher;
+
+import static dev.warren.system.launcher.Asking.done;
+import static dev.warren.system.launcher.Asking.parameter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.system.load.Edge;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Support's questions, from the command line. */
+@Command(
+        name = "orders",
+        description = "Find orders, or tell which ones wait and what helps.",
+        subcommands = HelpCommand.class)
+public final class OrdersCommand extends WritingCommand {
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "say which: find, waiting or resend");
+    }
+
+    @Command(name = "find", description = "Find orders, newest first. Exits with 1 if there is none.")
+    int find(
+            @Mixin Which which,
+            @Parameters(
+                            paramLabel = "TEXT",
+                            arity = "1..*",
+                            description =
+                                    "An address, a name, an amount, a day, a payment's reference, an id, or either end of an order's id.")
+                    List<String> words,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "20",
+                            description = "How many at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        JsonNode page = done(() ->
+                which.door().get("/orders?limit=" + limit + parameter("q", Optional.of(String.join(" ", words)))));
+        print(page);
+        if (page.get("items").isEmpty()) {
+            err().println("No order matches.");
+            return 1;
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "waiting",
+            description = "List what waits longer than usual, by cause, and payments that need somebody.")
+    int waiting(
+            @Mixin Which which,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "5",
+                            description = "How many orders of each cause, 1 to 200 (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        Edge door = which.door();
+        JsonNode groups = done(() -> door.get("/orders/waiting")).get("items");
+        if (groups.isEmpty()) {
+            out().println("No order waits longer than usual.");
+        }
+        for (JsonNode it : groups) {
+            out().printf(
+                            "%s %s for %s since %s%n  by itself:  %s%s%n  what helps: %s%n",
+                            it.get("orders"),
+                            it.get("orders").asLong() == 1 ? "order waits" : "orders wait",
+                            text(it, "waitsFor"),
+                            time(it, "since"),
+                            text(it, "end"),
+                            it.hasNonNull("firstEnd") ? " (the first at " + time(it, "firstEnd") + ")" : "",
+                            text(it, "step"));
+            print(done(() -> door.get("/orders?limit=%s&waiting=%s".formatted(limit, text(it, "cause")))));
+        }
+        for (JsonNode it :
+                done(() -> door.get("/payments?needsSomebody=true&limit=200")).get("items")) {
+            out().printf(
+                            "The payment of order %s is %s since %s: %s%n",
+                            text(it, "orderId"),
+                            text(it, "status"),
+                            time(it, "updatedAt"),
+                            text(it, "status").equals("DISPUTED")
+                                    ? "answer at the provider until "
+                                            + time(
+                                                    it.get("disputes")
+                                                            .get(it.get("disputes")
+                                                                            .size()
+                                                                    - 1),
+                                                    "until")
+                                    : "look at the provider's books, then POST /payments/%s/retry"
+                                            .formatted(text(it, "id")));
+        }
+        return 0;
+    }
+
+    @Command(name = "resend", description = "Have the orders that wait for the same repeat their request.")
+    int resend(
+            @Mixin Which which, @Parameters(paramLabel = "CAUSE", description = "As waiting names it.") String cause) {
+        JsonNode done = done(() -> which.door()
+                .post("/orders/waiting/resend?" + parameter("cause", Optional.of(cause.toUpperCase(Locale.ROOT)))));
+        out().println(done.get("orders") + " asked again"
+                + (done.get("more").asBoolean() ? "; more wait: run it again" : ""));
+        return 0;
+    }
+
+    private void print(JsonNode page) {
+        for (JsonNode it : page.get("items")) {
+            out().printf(
+                            "  %s  %s  %10s %s  %s%s%s%n",
+                            text(it, "id"),
+                            time(it, "placedAt"),
+                            text(it, "total/amount"),
+                            text(it, "total/currency"),
+                            text(it, "status"),
+                            it.hasNonNull("reason") ? " " + text(it, "reason") : "",
+                            it.hasNonNull("waitingFor") ? ", waits for " + text(it, "waitingFor") : "");
+        }
+        if (page.hasNonNull("nextCursor")) {
+            out().println("  … and more: --limit");
+        }
+    }
+
+    private static String text(JsonNode it, String path) {
+        return it.at("/" + path).asText();
+    }
+
+    private static String time(JsonNode it, String field) {
+        return text(it, field).replaceFirst("\\.\\d+", "");
+    }
+}

@@ -1,0 +1,92 @@
+package dev.warren.system.launcher;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.Await;
+import dev.warren.local.BuiltJar;
+import dev.warren.local.LocalException;
+import dev.warren.local.Ports;
+import dev.warren.local.PrivateFile;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.stripe.StripeBooks;
+import dev.warren.local.stripe.StripeStandIn;
+import dev.warren.system.load.Edge;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The stand-in for Stripe, in a small process of its own. Its books belong to the databases: it is wanted as long as they are there. */
+record StripePart(Home home) {
+    static final String NAME = "Stripe's stand-in";
+    static final URI URL = URI.create("http://127.0.0.1:12111");
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    Path folder() {
+        return home.local().resolve("stripe");
+    }
+
+    boolean isWanted() {
+        return Files.isDirectory(folder());
+    }
+
+    boolean isMissing() {
+        return isWanted() && running().isEmpty();
+    }
+
+    Optional<RunningProcess> running() {
+        return PrivateFile.readJson(folder().resolve("process.json"), RunningProcess.class, "STATE_UNREADABLE")
+                .filter(RunningProcess::isAlive);
+    }
+
+    /** For commands that count on the simulated provider's cards and switches. */
+    void refuse(String command) {
+        if (isWanted()) {
+            throw new LocalException(
+                    "NOT_SIMULATED",
+                    command + " needs the simulated provider, and this system pays with " + NAME
+                            + ": see docs/payments.md, or start anew with ./warren down, ./warren up --fresh");
+        }
+    }
+
+    RunningProcess start(State state) {
+        PortHolder.requireFree(Map.of(URL.getPort(), NAME));
+        var arguments = new ArrayList<>(List.of(
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-cp",
+                new BuiltJar(home.project(), home.running(), "tools/proof")
+                        .copied()
+                        .toString(),
+                StripeStandIn.class.getName(),
+                Integer.toString(URL.getPort()),
+                state.url(Service.ORDER.port()) + "/webhooks/stripe",
+                folder().resolve("events.jsonl").toString()));
+        if (state.tls()) {
+            arguments.addFirst("@" + home.certificates().jvmOptions());
+        }
+        Path log = home.log("stripe");
+        RunningProcess process = Detached.start(Detached.java(arguments), Path.of("."), Map.of(), log);
+        PrivateFile.writeJson(folder().resolve("process.json"), process);
+        if (!Await.until(PATIENCE, () -> !process.isAlive() || Ports.answers(URL.getPort())) || !process.isAlive()) {
+            stop(process);
+            throw new LocalException(
+                    "STRIPE_NOT_STARTED", NAME + " did not start. From " + log + ":" + Detached.logTail(log));
+        }
+        return process;
+    }
+
+    static boolean stop(RunningProcess process) {
+        return process.stop(PATIENCE);
+    }
+
+    List<StripeBooks.Line> books() {
+        return isWanted()
+                ? List.of(new ObjectMapper().convertValue(new Edge(URL).read("/books"), StripeBooks.Line[].class))
+                : List.of();
+    }
+}

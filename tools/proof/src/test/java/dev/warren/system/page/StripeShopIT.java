@@ -1,0 +1,271 @@
+package dev.warren.system.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.options.ReducedMotion;
+import dev.warren.local.ReceivedMail;
+import dev.warren.local.stripe.StripeBooks;
+import dev.warren.local.stripe.StripeGate;
+import dev.warren.local.stripe.StripeStandIn;
+import dev.warren.local.stripe.Webhooks;
+import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.check.Checker;
+import dev.warren.system.check.Limits;
+import dev.warren.system.check.collect.Collector;
+import dev.warren.system.check.collect.Interference;
+import dev.warren.system.check.collect.Quiescence;
+import dev.warren.system.load.Edge;
+import dev.warren.system.load.Orders;
+import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.SharedRig;
+import dev.warren.system.rig.Site;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A shop that changes to Stripe: what its customers and its support see on the page and in mails, and what the books say. */
+@BesideTheSharedRig
+@ExtendWith(SharedRig.class)
+@Order(SharedRig.LAST)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class StripeShopIT {
+    private static final Duration AT_MOST = Duration.ofSeconds(90);
+    private static final String CONFIRMED = "Your order is confirmed";
+    private static final String CANCELLED = "Your order is cancelled";
+    private static final String REFUNDED = "Your refund is on its way";
+
+    private final List<String> orders = new ArrayList<>();
+    private Rig system;
+    private Edge door;
+    private String user;
+    private String leftAlone;
+    private Visit visit;
+
+    @AutoClose
+    private Browsers browsers;
+
+    @BeforeAll
+    void start(Rig rig) throws IOException {
+        system = rig;
+        door = rig.edge("order-service");
+        var settings = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
+        settings.put("PAYMENTS_PROVIDER_CUSTOMER_WAIT", "30s");
+        rig.service("payment-service").stop();
+        rig.service("payment-service").launch(new Site.Extras(List.of(), settings));
+        browsers = new Browsers();
+        rig.awaitReady();
+        user = register("stripe@example.com");
+        leftAlone = place(user, "pm_card_threeDSecure2Required");
+        visit = browsers.visit(
+                rig.service("order-service"),
+                new NewContextOptions().setViewportSize(1400, 900).setReducedMotion(ReducedMotion.REDUCE));
+    }
+
+    @AfterAll
+    void an_authentication_left_alone_has_cancelled_its_order_and_the_books_balance() throws IOException {
+        Assumptions.assumeTrue(visit != null);
+        ends(leftAlone, "Cancelled: the payment was declined", CANCELLED);
+        assertThat(new Quiescence(system.live(), Duration.ZERO).await(AT_MOST)).isEmpty();
+        var evidence = new Collector(system.live(), Limits.DEFAULT, Interference.NONE)
+                .collect(Optional.empty(), Optional.empty());
+        evidence.books().payments().stream()
+                .filter(it -> orders.contains(it.orderId().toString()))
+                .forEach(it -> orders.add(it.id().toString()));
+
+        // Others have left dead letters on this rig.
+        assertThat(Checker.check(evidence))
+                .filteredOn(it -> orders.stream().anyMatch(it.toString()::contains))
+                .isEmpty();
+        assertThat(Files.readString(system.service("payment-service").log()))
+                .doesNotContain(StripeGate.KEY, Webhooks.SECRET, "_secret_");
+        assertThat(system.live()
+                        .count("payment-service", "select count(*) from payments where payments::text like '%secret%'"))
+                .isZero();
+        assertThat(visit.complaints()).isEmpty();
+    }
+
+    @Test
+    void after_a_declined_card_another_pays_the_same_order() throws IOException {
+        String order = place(user, "pm_card_chargeDeclined");
+        String payment = payment(order, "/action", "CHOOSE_ANOTHER_METHOD");
+
+        door.put(payment + "/method", Map.of("paymentMethod", "pm_card_visa")).expect(202);
+
+        ends(order, "Confirmed", CONFIRMED);
+        visit.sees("order-timeline", "asked the customer to act");
+    }
+
+    @Test
+    void a_customer_authenticates_at_the_url_that_the_payment_tells() throws IOException {
+        String order = place(user, "pm_card_threeDSecure2Required");
+
+        authenticate(order, "Succeed");
+
+        ends(order, "Confirmed", CONFIRMED);
+    }
+
+    @Test
+    void a_customer_fails_to_authenticate_and_gives_up() throws IOException {
+        String order = place(user, "pm_card_threeDSecure2Required");
+
+        authenticate(order, "Fail");
+        payment(order, "/action", "CHOOSE_ANOTHER_METHOD");
+        door.post("/orders/" + order + "/cancel").expect(202);
+
+        payment(order, "/status", "DECLINED");
+        ends(order, "Cancelled", CANCELLED);
+    }
+
+    @Test
+    void a_debit_settles_later() throws IOException {
+        String order = place(user, StripeBooks.debit(user));
+        ends(order, "Waits for the bank", "We are waiting for your payment");
+        visit.sees("order-waits", "21 days");
+
+        decide(payment(order, "/status", "SETTLING"), "/providerReference", true);
+
+        ends(order, "Confirmed", "We are waiting for your payment", CONFIRMED);
+    }
+
+    @Test
+    void a_part_is_refunded_fails_after_all_and_is_made_anew_and_a_cancellation_gives_back_the_rest()
+            throws IOException {
+        String order = place(user, "pm_card_refundFail");
+        ends(order, "Confirmed", CONFIRMED);
+        act("Refund", "7,50");
+        String payment = payment(order, "/refunds/0/status", "SUCCEEDED");
+        door.post(payment + "/refunds", Map.of("amount", Map.of("amount", "12.51", "currency", "EUR")))
+                .expect(409);
+
+        decide(payment, "/refunds/0/reference", false);
+        visit.sees("waiting", "a refund has not arrived");
+        act("Retry", null);
+        payment(order, "/refunds/1/status", "SUCCEEDED");
+        door.post("/orders/" + order + "/cancel").expect(202);
+
+        payment(order, "/refunds/2/amount/amount", "12.50");
+        ends(order, "Cancelled", CONFIRMED, REFUNDED, "Your refund has not arrived", REFUNDED, CANCELLED);
+        visit.sees("order-timeline", "gave the money back");
+        visit.screenshot("refunds", "order");
+    }
+
+    @Test
+    void a_dispute_is_shown_with_its_last_day_and_not_refunded_as_well() throws IOException {
+        String order = place(user, "pm_card_createDispute");
+        String payment = payment(order, "/status", "DISPUTED");
+        ends(order, "Confirmed", CONFIRMED);
+        visit.sees("order-payment", "OPEN: answer until");
+        door.post(payment + "/refunds", Map.of()).expect(409);
+
+        decide(payment, "/disputes/0/reference", false);
+
+        visit.sees("order-payment", "LOST");
+    }
+
+    @Test
+    void support_goes_from_an_address_to_the_mail_and_finds_nobody_who_is_erased() throws IOException {
+        String caller = register("caller@example.com");
+        String order = place(caller, "pm_card_visa");
+        JsonNode payment = door.read(payment(order, "/status", "CAPTURED"));
+        for (String clue : List.of(
+                caller,
+                payment.get("id").asText(),
+                payment.get("providerReference").asText())) {
+            assertThat(door.read("/orders?q=" + clue).findValuesAsText("id")).containsExactly(order);
+        }
+
+        visit.section("find-text").fill("I am Caller@example.com");
+        visit.press("Enter");
+        visit.section("found").locator("a").click();
+        visit.sees("order-customer", "caller@example.com");
+        visit.sees("order", "SENT");
+        visit.button("Read").click();
+        visit.dialog().getByText("your payment of EUR 20.00 has arrived").waitFor();
+        visit.inDialog("Close").click();
+        act("Send again", null);
+        act("Add a note", "<b>Called</b>");
+        visit.sees("order", "<b>Called</b>");
+        ends(order, "Confirmed", CONFIRMED, CONFIRMED);
+
+        door.delete("/users/" + caller).expect(202);
+        assertThat(door.read("/orders?q=caller@example.com").get("items")).isEmpty();
+        assertThat(door.read("/users/" + caller + "/notes").get("items")).isEmpty();
+    }
+
+    private String register(String email) throws IOException {
+        return door.post("/users", Orders.user("Ada", email, "1000.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+    }
+
+    private String place(String by, String method) throws IOException {
+        orders.add(door.post("/orders", Orders.order(by, "TEA", 1, "20.00", method))
+                .expect(202)
+                .get("id")
+                .asText());
+        return orders.getLast();
+    }
+
+    /** Its path, once it says so. */
+    private String payment(String order, String field, String value) {
+        return "/payments/"
+                + await().atMost(AT_MOST)
+                        .until(
+                                () -> door.get("/payments?orderId=" + order)
+                                        .body()
+                                        .at("/items/0"),
+                                it -> it.at(field).asText().equals(value))
+                        .get("id")
+                        .asText();
+    }
+
+    private void decide(String payment, String reference, boolean succeeds) {
+        system.stripe().books().decide(door.read(payment).at(reference).asText(), succeeds);
+    }
+
+    private void authenticate(String order, String button) {
+        try (var bank = visit.page().context().newPage()) {
+            bank.navigate(door.read(payment(order, "/action", "AUTHENTICATE"))
+                    .get("actionUrl")
+                    .asText());
+            bank.getByText(button).click();
+            bank.getByText("Nothing waits").waitFor();
+        }
+    }
+
+    private void act(String action, String typed) {
+        visit.button(action + "…").click();
+        if (typed != null) {
+            visit.dialog().locator("input").fill(typed);
+        }
+        visit.inDialog(action).click();
+    }
+
+    private void ends(String order, String state, String... subjects) {
+        visit.page().evaluate("id => location.hash = `#/orders/${id}`", order);
+        visit.sees("order-view", order);
+        visit.sees("order-state", state);
+        await().atMost(AT_MOST)
+                .untilAsserted(() -> assertThat(system.mails().newest(100))
+                        .filteredOn(it -> it.text().contains(order))
+                        .extracting(ReceivedMail::subject)
+                        .containsExactlyInAnyOrder(subjects));
+    }
+}

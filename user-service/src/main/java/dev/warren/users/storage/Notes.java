@@ -1,0 +1,52 @@
+package dev.warren.users.storage;
+
+import dev.warren.messaging.database.Sql;
+import io.micronaut.core.annotation.Introspected;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/** What support has written down. Here and not with the orders, as it is erased with its user. Blocks on the database; thread-safe. */
+@Singleton
+public final class Notes {
+    /** The lock makes an erasure come before it, or find it. */
+    private static final String ADD =
+            "insert into notes select ?, user_id, ?, ?, ?, ? from accounts where user_id = ? and name is not null for share";
+
+    private static final String PAGE =
+            "select id, order_id, text, by_whom, at from notes where user_id = ? and id < ? order by id desc limit ?";
+
+    private final DataSource database;
+
+    Notes(DataSource database) {
+        this.database = database;
+    }
+
+    /** A note on an order, which its customer does not see. */
+    @Introspected
+    public record Note(UUID id, UUID orderId, String text, String byWhom, Instant at) {}
+
+    /** @return false if there is no such user, or no more */
+    public boolean add(UUID user, Note note) throws SQLException {
+        return Sql.transact(
+                        database,
+                        it -> Sql.update(
+                                it, ADD, note.id(), note.orderId(), note.text(), note.byWhom(), note.at(), user))
+                == 1;
+    }
+
+    public List<Note> page(UUID user, Optional<UUID> below, int limit) throws SQLException {
+        return Sql.select(
+                database,
+                PAGE,
+                row -> new Note(
+                        row.id("id"), row.id("order_id"), row.text("text"), row.text("by_whom"), row.time("at")),
+                user,
+                below.orElse(Users.ABOVE_ALL),
+                limit);
+    }
+}
