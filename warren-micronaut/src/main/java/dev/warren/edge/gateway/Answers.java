@@ -14,6 +14,7 @@ import io.micronaut.http.body.AvailableByteBody;
 import io.micronaut.http.body.ByteBody;
 import java.io.EOFException;
 import java.util.Set;
+import reactor.core.publisher.Flux;
 
 /** What the caller is told: what the owner answers, or why it does not. Pure. */
 final class Answers {
@@ -39,17 +40,21 @@ final class Answers {
             response.close();
             return answer;
         }
-        return answer.body(ready(request, response.byteBody()));
+        return answer.body(ready(request, response));
     }
 
     /**
      * A body that gives nothing before it is asked to. One that streams may have begun already, and the server, when it is on the same event
      * loop, is not prepared for that.
      */
-    private static ByteBody ready(ServerHttpRequest<?> request, ByteBody body) {
+    private static ByteBody ready(ServerHttpRequest<?> request, ByteBodyHttpResponse<?> response) {
+        ByteBody body = response.byteBody();
         return body instanceof AvailableByteBody
                 ? body
-                : request.byteBodyFactory().adapt(body.toReadBufferPublisher(), body.expectedLength());
+                : request.byteBodyFactory()
+                        .adapt(
+                                Flux.from(body.toReadBufferPublisher()).doOnCancel(() -> Upstream.drop(response)),
+                                body.expectedLength());
     }
 
     /** Nobody was asked, or reached. */

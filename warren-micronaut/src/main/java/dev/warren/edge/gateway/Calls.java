@@ -74,13 +74,15 @@ final class Calls {
         Span span = begin(request, to);
         // The slower of the two readers is the copy that stays, which waits in memory: no more than max-request-size.
         var body = request.byteBody().split(SplitBackpressureMode.FASTEST);
-        Mono.defer(() -> Mono.from(client.exchange(copy(request, to, path, left, span), body, null)))
+        Mono.fromSupplier(() -> copy(request, to, path, left, span))
+                .flatMap(sent ->
+                        Mono.from(client.exchange(sent, body, null)).doOnNext(begun -> Upstream.note(sent, begun)))
                 .map(ByteBodyHttpResponse.class::cast)
                 .doOnNext(Calls::requireAnswer)
                 .subscribe(
                         response -> {
                             if (!answer.complete(response)) {
-                                response.close();
+                                Upstream.drop(response);
                             }
                         },
                         answer::completeExceptionally);
@@ -113,7 +115,7 @@ final class Calls {
     private static void requireAnswer(ByteBodyHttpResponse<?> response) {
         int status = response.code();
         if (status < FIRST_STATUS || status > LAST_STATUS) {
-            response.close();
+            Upstream.drop(response);
             throw new HttpClientException("status " + status + " is no answer");
         }
     }

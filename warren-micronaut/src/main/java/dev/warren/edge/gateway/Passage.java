@@ -111,7 +111,7 @@ final class Passage {
                 Retrying.goesOn(failure, repeatable, tries, deadline.left()) ? next() : Optional.empty();
         if (another.isPresent()) {
             if (response != null) {
-                response.close();
+                Upstream.drop(response);
             }
             ask(another.get());
             return;

@@ -1,6 +1,7 @@
 package dev.warren.edge.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
@@ -9,6 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +127,25 @@ class HostileOwnersTest {
         assertThat(available(service)).isZero();
         assertThat(caller.get("/vans").status()).isEqualTo(200);
         assertThat(available("carrier")).isEqualTo(1);
+    }
+
+    @Test
+    void a_caller_who_leaves_a_stream_is_gone_at_its_owner() {
+        Posed posed = posed(connection -> {
+            Posed.says(
+                            "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n3\r\n:\n\n\r\n")
+                    .meet(connection);
+            throw new IOException("read " + connection.getInputStream().read());
+        });
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(caller.begin(path).status()).isEqualTo(200);
+        }
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(posed.heads())
+                        .filteredOn(it -> it.startsWith("hung up"))
+                        .hasSize(20));
     }
 
     private double available(String name) {
