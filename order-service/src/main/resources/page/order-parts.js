@@ -5,6 +5,7 @@ import { h, table } from "./dom.js";
 import { because, clock, money, shortId } from "./words.js";
 
 const ACTIONS = { AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "choose another card" };
+const byTime = (one, other) => Date.parse(one.updatedAt) - Date.parse(other.updatedAt);
 const status = (it) => it.status + (it.reason ? `: ${because(it.reason)}` : "");
 
 export function titled(title, { items, trouble }, ...content) {
@@ -30,7 +31,7 @@ export function orderParts({ api, say }, reload) {
     const waits = it.action ? `: to ${ACTIONS[it.action]} until ${clock(it.until)}` : "";
     const rows = [
       ["Payment", money(it.amount), status(it) + waits, it.providerReference ?? ""],
-      ...it.refunds.map((refund) => ["Refund", money(refund.amount), refund.status, refund.reference ?? ""]),
+      ...it.refunds.map((refund) => ["Refund", money(refund.amount), refund.status.replace("REPLACED", "FAILED, made anew"), refund.reference ?? ""]),
       ...it.disputes.map((dispute) => ["Dispute", money(dispute.amount), dispute.outcome ?? `OPEN: answer until ${clock(dispute.until)}`, dispute.reference]),
     ];
     const { currency } = it.amount;
@@ -64,7 +65,7 @@ export function orderParts({ api, say }, reload) {
   return ({ order, user, payments, notifications, notes }) => [
     ...titled("Customer", user, user.items.map(customer)),
     ...titled("Payment", payments, payments.items.map(payment)),
-    ...titled("Notifications", notifications, table("Notifications about the order", ["About", "By", "Status", "Since", "Do"], notifications.items.map(mail))),
+    ...titled("Notifications", notifications, table("Notifications about the order", ["About", "By", "Status", "Since", "Do"], notifications.items.toSorted(byTime).map(mail))),
     ...(notes.trouble ? [] : [...titled("Notes", notes, notes.items.map(note)), asking(
       { title: "A note on this order", text: "For support and operators; it is erased with the customer.", action: "Add a note", input: "Note" },
       (text) => api.post(`/users/${order.userId}/notes`, { orderId: order.id, text }))]),

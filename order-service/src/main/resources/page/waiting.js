@@ -19,7 +19,7 @@ export function mount(section, context) {
       h("div", { class: "row" }, button("List them", () => list(it.key)), it.resendHelps ? button("Ask again", () => resend(it.key)) : null),
     ],
   }));
-  const payments = keyedTable("Payments that need somebody", ["Payment of", "Amount", "Since", "Needs somebody, as"], (it) => ({
+  const payments = keyedTable("Stuck and disputed payments", ["Payment of", "Amount", "Since", "Needs somebody, as"], (it) => ({
     cells: [
       h("a", { href: `#/orders/${it.orderId}` }, shortId(it.orderId)), money(it.amount), clock(it.updatedAt),
       it.status === "DISPUTED" ? `it is disputed: answer at the provider until ${clock(it.disputes.at(-1).until)}` : because(it.reason),

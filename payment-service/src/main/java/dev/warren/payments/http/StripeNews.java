@@ -3,6 +3,7 @@ package dev.warren.payments.http;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.UnavailableException;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.Signalled;
@@ -69,7 +70,12 @@ final class StripeNews {
                                 HttpStatus.BAD_REQUEST,
                                 "WEBHOOK_REFUSED",
                                 "a webhook must be signed with payments.stripe.webhook-secret within the last 300 s, in the mode of payments.stripe.live"));
-        return look(signal).thenApply(done -> HttpResponse.noContent());
+        return look(signal).thenApply(payment -> {
+            if (signal.isAboutReturns() && payment instanceof Payment.Capturing) {
+                throw new UnavailableException("the news have overtaken the capture", Duration.ofSeconds(2), null);
+            }
+            return HttpResponse.noContent();
+        });
     }
 
     @Scheduled(fixedDelay = "${payments.stripe.sweep-interval:5m}")

@@ -26,7 +26,7 @@ class RefusalsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    dead-letters                                                | say which: list, show, redrive or discard
+                    dead-letters                                                | say which: list, show, forecast, redrive or discard
                     dead-letters redrive                                        | Missing required argument
                     dead-letters show 7                                         | is no id
                     replay                                                      | Missing required argument

@@ -49,8 +49,8 @@ class TracesIT {
             "process user.events:user.credit-reserved.v1:order-service.events > publish order.events:order.payment-requested.v1",
             "publish order.events:order.payment-requested.v1 > process order.events:order.payment-requested.v1:payment-service.events",
             "process order.events:order.payment-requested.v1:payment-service.events > perform Capture",
-            "perform Capture > decide CaptureSucceeded",
-            "decide CaptureSucceeded > publish payment.events:payment.captured.v1",
+            "perform Capture > decide CaptureAnswered",
+            "decide CaptureAnswered > publish payment.events:payment.captured.v1",
             "publish payment.events:payment.captured.v1 > process payment.events:payment.captured.v1:order-service.events",
             "process payment.events:payment.captured.v1:order-service.events > publish order.events:order.confirmed.v1",
             "publish order.events:order.confirmed.v1 > process order.events:order.confirmed.v1:notification-service.events",
@@ -110,8 +110,8 @@ class TracesIT {
                 .untilAsserted(() -> assertThat(hops(caller))
                         .contains(
                                 "decide DeadlinePassed > perform Capture",
-                                "perform Capture > decide CaptureSucceeded",
-                                "decide CaptureSucceeded > publish payment.events:payment.captured.v1",
+                                "perform Capture > decide CaptureAnswered",
+                                "decide CaptureAnswered > publish payment.events:payment.captured.v1",
                                 "perform SendMail > decide MailAccepted"));
         JsonNode timeline = system.edge("order-service")
                 .get("/orders/" + order + "/events")

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A shop that changes to Stripe: what its customers and its support see on the page and in mails, and what the books say. */
 @BesideTheSharedRig
 @ExtendWith(SharedRig.class)
-@Order(SharedRig.LAST)
+@Order(SharedRig.NEAR_THE_END)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StripeShopIT {
     private static final Duration AT_MOST = Duration.ofSeconds(90);
@@ -60,16 +60,23 @@ class StripeShopIT {
     @AutoClose
     private Browsers browsers;
 
+    @AutoClose("run")
+    private final Runnable backToTheSimulatedProvider = () -> restart(Site.Extras.NONE);
+
+    private void restart(Site.Extras extras) {
+        system.service("payment-service").stop();
+        system.service("payment-service").launch(extras);
+        system.awaitReady();
+    }
+
     @BeforeAll
     void start(Rig rig) throws IOException {
         system = rig;
         door = rig.edge("order-service");
         var settings = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
         settings.put("PAYMENTS_PROVIDER_CUSTOMER_WAIT", "30s");
-        rig.service("payment-service").stop();
-        rig.service("payment-service").launch(new Site.Extras(List.of(), settings));
+        restart(new Site.Extras(List.of(), settings));
         browsers = new Browsers();
-        rig.awaitReady();
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
         visit = browsers.visit(
@@ -88,7 +95,7 @@ class StripeShopIT {
                 .filter(it -> orders.contains(it.orderId().toString()))
                 .forEach(it -> orders.add(it.id().toString()));
 
-        // Others have left dead letters on this rig.
+        // Others may have left dead letters on this rig.
         assertThat(Checker.check(evidence))
                 .filteredOn(it -> orders.stream().anyMatch(it.toString()::contains))
                 .isEmpty();

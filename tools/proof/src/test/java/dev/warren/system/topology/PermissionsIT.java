@@ -111,7 +111,7 @@ class PermissionsIT {
     void it_publishes_to_its_own_exchanges_and_the_shared_ones_and_to_no_other_not_even_the_default(Participant service)
             throws Exception {
         var own = new TreeSet<>(Set.of(service.exchange(), service.ownExchange(), "registry", "requests"));
-        if (service.name().equals("user-service")) {
+        if (Set.of("user-service", "payment-service").contains(service.name())) {
             own.add("replies");
         }
         assertThat(attempts(service).allowed(exchanges, Attempts::publish)).isEqualTo(own);
@@ -124,8 +124,8 @@ class PermissionsIT {
         for (Rung rung : Rung.values()) {
             own.add(service.retryQueue(rung));
         }
-        if (service.name().equals("user-service")) {
-            own.add("user-service.requests");
+        if (Set.of("user-service", "payment-service").contains(service.name())) {
+            own.add(service.name() + ".requests");
         }
         // A stream can neither be taken from nor purged: whoever may read it loses its connection over the attempt.
         var others = new ArrayList<>(queues);
