@@ -38,7 +38,10 @@ import dev.warren.orders.saga.OrderInput.PaymentNoted;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -155,14 +158,15 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 order.placed().paymentMethod().exactToken());
     }
 
-    /** The payment ends its own wait, and has the usual time to say so. */
+    /** The payment ends its own wait, and has a minute to say so. */
     private Decision<Order, Void> waitLonger(AwaitingPayment it, PaymentDelayed news, Instant now) {
         return it.delay() != null && it.delay().sequence() >= news.delay().sequence()
                 ? ignore()
                 : Decision.become(new AwaitingPayment(
                         it.purchase(),
                         it.progress().noted(now),
-                        news.until().plus(deadlines.paymentDeadline()),
+                        Collections.max(List.of(
+                                news.until().plus(Duration.ofMinutes(1)), now.plus(deadlines.paymentDeadline()))),
                         news.delay()));
     }
 

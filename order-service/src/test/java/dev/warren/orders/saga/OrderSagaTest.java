@@ -177,7 +177,7 @@ class OrderSagaTest {
         var bank = new Order.Delay("bank", 2);
         Instant until = LATER.plus(Duration.ofDays(21));
         var settling = new AwaitingPayment(
-                aPurchase(), new Progress(2, START, LATER), until.plus(Duration.ofMinutes(15)), bank);
+                aPurchase(), new Progress(2, START, LATER), until.plus(Duration.ofMinutes(1)), bank);
 
         given(anOrderAwaitingPayment())
                 .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, bank, until), LATER)

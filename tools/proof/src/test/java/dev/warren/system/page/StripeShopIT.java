@@ -140,6 +140,11 @@ class StripeShopIT {
     }
 
     @Test
+    void a_method_that_stripe_does_not_know_cancels_the_order() throws IOException {
+        ends(place(user, "pm_Unknown"), "Cancelled: the payment was declined", CANCELLED);
+    }
+
+    @Test
     void a_debit_settles_later() throws IOException {
         String order = place(user, StripeBooks.debit(user));
         ends(order, "Waits for the bank", "We are waiting for your payment");

@@ -45,6 +45,10 @@ final class LiveArchive implements Archive {
     /** Out of the keys that payment-service gives the provider. */
     private static final String ORDER_OF_KEY = "substring(key from '^(?:capture|refund)-([0-9a-f-]{36})')";
 
+    /** What Stripe refuses before there is an intent is in nobody's books. */
+    private static final String BOOKED_REASON =
+            "(select reason from simulated_provider_ledger where key = 'capture-' || order_id)";
+
     private static final String SHARED_KEY = """
             where (user_id, idempotency_key) in (
                 select user_id, idempotency_key from orders where idempotency_key is not null group by 1, 2 having count(*) > 1)""";
@@ -110,8 +114,11 @@ final class LiveArchive implements Archive {
         return databases.computeIfAbsent(service, it -> Snapshot.of(it, system));
     }
 
-    private static Table table(Class<?> type) {
-        return Optional.ofNullable(TABLES.get(type)).orElseThrow();
+    private Table table(Class<?> type) {
+        Table table = Optional.ofNullable(TABLES.get(type)).orElseThrow();
+        return type == Payment.class && !elsewhere.isEmpty()
+                ? new Table(table.service(), table.rows().replace("reason", BOOKED_REASON), table.order())
+                : table;
     }
 
     @Override
