@@ -42,7 +42,9 @@ public record PriceFile(ZoneId zone) {
 
     private record Line(long number, Map<String, String> cells) {
         String cell(String column) {
-            return cells.getOrDefault(column, "");
+            String cell = cells.getOrDefault(column, "");
+            // An article is called exactly so; in numbers and days any blank is a blank.
+            return column.equals("sku") ? cell : cell.replaceAll("\\p{Z}", " ");
         }
     }
 
@@ -131,10 +133,8 @@ public record PriceFile(ZoneId zone) {
         for (CSVRecord row : table) {
             var line = new Line(above + row.getRecordNumber(), new HashMap<>());
             for (int i = 0; i < row.size(); i++) {
-                String cell = row.get(i)
-                        .replaceAll("[\\p{Z}\\s]", " ")
-                        .replaceAll("\\p{Cf}", "")
-                        .strip();
+                String cell =
+                        row.get(i).replaceAll("^[\\p{Z}\\p{Cf}\\s]+|(?<![\\p{Z}\\p{Cf}\\s])[\\p{Z}\\p{Cf}\\s]+$", "");
                 if (!cell.isEmpty() && i >= columns.size()) {
                     throw new IOException("line %s has more cells than the header: quote an amount that has a comma"
                             .formatted(line.number()));

@@ -70,7 +70,7 @@ class PriceFileTest {
     void what_is_exported_holds_no_formula_and_is_read_again_as_it_was() throws IOException {
         var prices = List.of(
                 new Price("'=,\"", Money.parse("KWD 1.230"), null, null),
-                new Price("=1+1", Money.parse("JPY 5"), Instant.parse("2027-01-01T10:15:00Z"), null),
+                new Price("=1+1\u00a0a\u200db", Money.parse("JPY 5"), Instant.parse("2027-01-01T10:15:00Z"), null),
                 TEA);
         var text = new StringBuilder();
 
