@@ -74,12 +74,11 @@
             <artifactId>json-schema-validator</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- What Kubernetes' own client reads. -->
+        <!-- What Stripe's library reads with, in the version that Kubernetes' client needs. -->
         <dependency>
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>
             <version>2.14.0</version>
-            <scope>test</scope>
         </dependency>
         <!-- What the manifests for Kubernetes are read into. -->
         <dependency>

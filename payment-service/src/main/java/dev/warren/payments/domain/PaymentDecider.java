@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The payment table: one row per state and input. An uncertain outcome is never taken for a decline; the same call is made again
- * with the same key until the provider's answer is certain, or its memory of the key is not.
+ * with the same key until the provider's answer is certain, or its memory of the key is not. {@link Captures} and {@link Refunds} hold the steps.
  */
 public final class PaymentDecider implements Decider<OrderId, Payment, PaymentInput, ProviderCall> {
 

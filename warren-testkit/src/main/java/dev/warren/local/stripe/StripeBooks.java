@@ -1,19 +1,16 @@
 package dev.warren.local.stripe;
 
+import static dev.warren.local.stripe.StripeObjects.text;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -40,12 +37,7 @@ public final class StripeBooks {
 
     private final InstantSource clock;
     private final String site;
-    private final Consumer<JsonNode> listener;
-    private final Map<String, ObjectNode> objects = new LinkedHashMap<>();
-    /** By kind, and for refunds and disputes by their intent, too. */
-    private final Map<String, List<String>> lists = new HashMap<>();
-
-    private final Set<String> undecided = new LinkedHashSet<>();
+    private final StripeObjects objects;
 
     /**
      * Money that has moved, or finally has not.
@@ -62,7 +54,7 @@ public final class StripeBooks {
     public StripeBooks(InstantSource clock, String site, Consumer<JsonNode> listener) {
         this.clock = clock;
         this.site = site;
-        this.listener = listener;
+        this.objects = new StripeObjects(clock, listener);
     }
 
     /** The bank account that a user has saved, with its mandate. */
@@ -73,7 +65,7 @@ public final class StripeBooks {
     /** @param path what follows {@code /v1/} */
     synchronized Reply read(List<String> path, Map<String, String> query) {
         if (path.size() == 1) {
-            return list(path.getFirst().replaceFirst("s$", ""), query);
+            return objects.list(path.getFirst().replaceFirst("s$", ""), query);
         }
         String id = path.get(1);
         if (METHOD.matcher(id).matches()) {
@@ -89,35 +81,14 @@ public final class StripeBooks {
                             id.startsWith(DEBIT) ? id.substring(DEBIT.length()).replace('_', '-') : null);
             return Reply.ok(method);
         }
-        return objects.containsKey(id) ? Reply.ok(get(id)) : Reply.invalid("resource_missing");
-    }
-
-    private Reply list(String kind, Map<String, String> query) {
-        String intent = query.getOrDefault("payment_intent", "");
-        if (!intent.isEmpty() && !objects.containsKey(intent)) {
-            return Reply.invalid("resource_missing");
-        }
-        var ids = lists.getOrDefault(kind + intent, List.of());
-        int limit = Integer.parseInt(query.getOrDefault("limit", "10"));
-        var found = ids
-                .subList(0, query.containsKey("starting_after") ? ids.indexOf(query.get("starting_after")) : ids.size())
-                .reversed()
-                .stream()
-                .map(this::get)
-                .takeWhile(it -> it.path("created").asLong() >= Long.parseLong(query.getOrDefault("created[gte]", "0")))
-                .filter(it -> !query.containsKey("types[0]") || query.containsValue(text(it, "type")))
-                .limit(limit + 1L)
-                .toList();
-        var page = JsonNodeFactory.instance.objectNode().put("object", "list").put("has_more", found.size() > limit);
-        page.putArray("data").addAll(found.subList(0, Math.min(limit, found.size())));
-        return Reply.ok(page);
+        return objects.has(id) ? Reply.ok(objects.get(id)) : Reply.invalid("resource_missing");
     }
 
     synchronized Reply write(List<String> path, Map<String, String> form, boolean declines) {
         if (path.equals(List.of("payment_intents"))) {
             return create(form);
         }
-        ObjectNode intent = objects.get(path.size() == 1 ? form.get("payment_intent") : path.get(1));
+        ObjectNode intent = objects.find(path.size() == 1 ? form.get("payment_intent") : path.get(1));
         if (intent == null) {
             return Reply.invalid("resource_missing");
         }
@@ -130,7 +101,7 @@ public final class StripeBooks {
         }
         return switch (path.getLast()) {
             case "confirm" -> confirm(intent, form, declines);
-            case "cancel" -> enter(intent.putNull("next_action"), "canceled", "payment_intent.canceled");
+            case "cancel" -> objects.enter(intent.putNull("next_action"), "canceled", "payment_intent.canceled");
             default -> choose(intent, form, "payment_intent.updated");
         };
     }
@@ -140,7 +111,7 @@ public final class StripeBooks {
         if (amount < LEAST.getOrDefault(form.getOrDefault("currency", ""), 1L)) {
             return Reply.invalid("amount_too_small");
         }
-        var intent = made("pi", "payment_intent").put("amount", amount).put("currency", form.get("currency"));
+        var intent = objects.made("pi", "payment_intent").put("amount", amount).put("currency", form.get("currency"));
         return choose(
                 intent.put("client_secret", text(intent, "id") + "_secret_StandIn"), form, "payment_intent.created");
     }
@@ -156,7 +127,7 @@ public final class StripeBooks {
         if (!typeOf(method).equals(form.get("payment_method_types[0]"))) {
             return Reply.invalid("payment_intent_incompatible_payment_method");
         }
-        return enter(withMetadata(intent, form).put("payment_method", method), "requires_confirmation", event);
+        return objects.enter(withMetadata(intent, form).put("payment_method", method), "requires_confirmation", event);
     }
 
     private Reply confirm(ObjectNode intent, Map<String, String> form, boolean declines) {
@@ -174,14 +145,14 @@ public final class StripeBooks {
                                 "url",
                                 "%s/?id=%s&payment_intent_client_secret=%s"
                                         .formatted(site, text(intent, "id"), text(intent, "client_secret")));
-                return enter(intent, "requires_action", "payment_intent.requires_action");
+                return objects.enter(intent, "requires_action", "payment_intent.requires_action");
             }
             case "pm_sepa_debit" -> {
                 return Reply.invalid("payment_intent_mandate_invalid");
             }
             default -> {
                 return text(intent, "payment_method").startsWith(DEBIT)
-                        ? enter(intent, "processing", "payment_intent.processing")
+                        ? objects.enter(intent, "processing", "payment_intent.processing")
                         : pay(intent, true);
             }
         }
@@ -190,15 +161,16 @@ public final class StripeBooks {
     private Reply pay(ObjectNode intent, boolean succeeds) {
         intent.putNull("next_action");
         if (!succeeds) {
-            return enter(intent.putNull("payment_method"), "requires_payment_method", "payment_intent.payment_failed");
+            return objects.enter(
+                    intent.putNull("payment_method"), "requires_payment_method", "payment_intent.payment_failed");
         }
-        Reply paid = enter(intent, "succeeded", "payment_intent.succeeded");
+        Reply paid = objects.enter(intent, "succeeded", "payment_intent.succeeded");
         if (text(intent, "payment_method").endsWith("createDispute")) {
-            var dispute =
-                    about(intent, made("du", "dispute"), intent.path("amount").asLong());
+            var dispute = about(
+                    intent, objects.made("du", "dispute"), intent.path("amount").asLong());
             dispute.putObject("evidence_details")
                     .put("due_by", clock.instant().plus(Duration.ofDays(9)).getEpochSecond());
-            enter(dispute, "needs_response", "charge.dispute.created");
+            objects.enter(dispute, "needs_response", "charge.dispute.created");
         }
         return paid;
     }
@@ -207,44 +179,46 @@ public final class StripeBooks {
         long left = intent.path("amount").asLong()
                 - returned(intent).mapToLong(it -> it.path("amount").asLong()).sum();
         long amount = Long.parseLong(form.getOrDefault("amount", Long.toString(left)));
-        if (of("dispute", intent).anyMatch(it -> !text(it, "status").equals("won"))) {
+        if (objects.of("dispute", intent).anyMatch(it -> !text(it, "status").equals("won"))) {
             return Reply.invalid("charge_disputed");
         }
         if (!text(intent, "status").equals("succeeded") || amount < 1 || amount > left) {
             return Reply.invalid(left == 0 ? "charge_already_refunded" : "amount_too_large");
         }
         String method = text(intent, "payment_method");
-        var refund = about(intent, withMetadata(made("re", "refund"), form), amount)
+        var refund = about(intent, withMetadata(objects.made("re", "refund"), form), amount)
                 .put(
                         "doomed",
                         method.endsWith("refundFail")
-                                && of("refund", intent).findAny().isEmpty());
-        Reply pending = enter(refund, "pending", "refund.created");
+                                && objects.of("refund", intent).findAny().isEmpty());
+        Reply pending = objects.enter(refund, "pending", "refund.created");
         if (!method.endsWith("pendingRefund")) {
-            enter(refund, "succeeded", "refund.updated");
+            objects.enter(refund, "succeeded", "refund.updated");
         }
         return pending;
     }
 
     /** The intents, refunds and disputes that wait for a customer or a bank. */
     public synchronized List<JsonNode> undecided() {
-        return undecided.stream().<JsonNode>map(id -> get(id).deepCopy()).toList();
+        return objects.undecided().stream()
+                .<JsonNode>map(id -> objects.get(id).deepCopy())
+                .toList();
     }
 
     /** Customer or bank have their say, if it is still waited for. A refund that is to fail does so either way. */
     public synchronized void decide(String id, boolean succeeds) {
-        if (!undecided.contains(id)) {
+        if (!objects.undecided().contains(id)) {
             return;
         }
-        ObjectNode it = get(id);
+        ObjectNode it = objects.get(id);
         boolean arrives = succeeds && !it.path("doomed").asBoolean();
         switch (text(it, "object")) {
             case "refund" ->
-                enter(
+                objects.enter(
                         it.put("doomed", false),
                         arrives ? "succeeded" : "failed",
                         arrives ? "refund.updated" : "refund.failed");
-            case "dispute" -> enter(it, succeeds ? "won" : "lost", "charge.dispute.closed");
+            case "dispute" -> objects.enter(it, succeeds ? "won" : "lost", "charge.dispute.closed");
             default -> pay(it, succeeds);
         }
     }
@@ -252,8 +226,8 @@ public final class StripeBooks {
     /** The truth, for whoever checks the books. */
     public synchronized List<Line> lines() {
         var lines = new ArrayList<Line>();
-        for (String id : lists.getOrDefault("payment_intent", List.of())) {
-            ObjectNode intent = get(id);
+        for (String id : objects.intents()) {
+            ObjectNode intent = objects.get(id);
             if (text(intent, "status").equals("succeeded")) {
                 lines.add(line("CAPTURE", 1, intent, intent));
                 returned(intent).forEach(it -> lines.add(line("REFUND", -1, it, intent)));
@@ -276,52 +250,12 @@ public final class StripeBooks {
     }
 
     private Stream<ObjectNode> returned(JsonNode intent) {
-        return Stream.concat(of("refund", intent), of("dispute", intent))
+        return Stream.concat(objects.of("refund", intent), objects.of("dispute", intent))
                 .filter(it -> text(it, "status").matches("pending|succeeded|lost"));
     }
 
-    private Stream<ObjectNode> of(String kind, JsonNode intent) {
-        return lists.getOrDefault(kind + text(intent, "id"), List.of()).stream().map(this::get);
-    }
-
     synchronized String methodOf(String intent) {
-        return objects.containsKey(intent) ? text(get(intent), "payment_method") : "";
-    }
-
-    private Reply enter(ObjectNode it, String status, String type) {
-        var event = made("evt", "event").put("type", type);
-        event.putObject("data")
-                .set(
-                        "object",
-                        it.put("status", status).put("changed", clock.millis()).deepCopy());
-        remember(event);
-        listener.accept(event);
-        return Reply.ok(it);
-    }
-
-    /** The events hold everything: books that remember those of others go on where they were. */
-    synchronized void remember(ObjectNode event) {
-        ObjectNode changed = event.at("/data/object").deepCopy();
-        for (ObjectNode it : List.of(changed, event)) {
-            if (objects.put(text(it, "id"), it) == null) {
-                lists.computeIfAbsent(text(it, "object") + text(it, "payment_intent"), kind -> new ArrayList<>())
-                        .add(text(it, "id"));
-            }
-        }
-        undecided.remove(text(changed, "id"));
-        if (changed.path("doomed").asBoolean()
-                || text(changed, "status").matches("requires_action|processing|pending|needs_response")) {
-            undecided.add(text(changed, "id"));
-        }
-    }
-
-    private ObjectNode made(String prefix, String kind) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("id", prefix + "_3StandIn" + objects.size())
-                .put("object", kind)
-                .put("livemode", false)
-                .put("created", clock.instant().getEpochSecond());
+        return objects.has(intent) ? text(objects.get(intent), "payment_method") : "";
     }
 
     private static ObjectNode about(JsonNode intent, ObjectNode it, long amount) {
@@ -340,15 +274,12 @@ public final class StripeBooks {
         return it;
     }
 
-    private ObjectNode get(String id) {
-        return Objects.requireNonNull(objects.get(id));
-    }
-
     private static String typeOf(String method) {
         return method.startsWith("pm_card") ? "card" : "sepa_debit";
     }
 
-    private static String text(JsonNode it, String field) {
-        return it.path(field).asText();
+    /** Goes on from an event of an earlier run. */
+    synchronized void remember(ObjectNode event) {
+        objects.remember(event);
     }
 }

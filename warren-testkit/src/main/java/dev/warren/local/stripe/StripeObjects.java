@@ -1,0 +1,119 @@
+package dev.warren.local.stripe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the books hold, as the API shows and lists it. For one thread at a time. */
+final class StripeObjects {
+    private final InstantSource clock;
+    private final Consumer<JsonNode> listener;
+    private final Map<String, ObjectNode> objects = new LinkedHashMap<>();
+    /** By kind, and for refunds and disputes by their intent, too. */
+    private final Map<String, List<String>> lists = new HashMap<>();
+
+    private final Set<String> undecided = new LinkedHashSet<>();
+
+    StripeObjects(InstantSource clock, Consumer<JsonNode> listener) {
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    boolean has(String id) {
+        return objects.containsKey(id);
+    }
+
+    @Nullable
+    ObjectNode find(@Nullable String id) {
+        return objects.get(id);
+    }
+
+    List<String> intents() {
+        return lists.getOrDefault("payment_intent", List.of());
+    }
+
+    Set<String> undecided() {
+        return undecided;
+    }
+
+    Reply list(String kind, Map<String, String> query) {
+        String intent = query.getOrDefault("payment_intent", "");
+        if (!intent.isEmpty() && !objects.containsKey(intent)) {
+            return Reply.invalid("resource_missing");
+        }
+        var ids = lists.getOrDefault(kind + intent, List.of());
+        int limit = Integer.parseInt(query.getOrDefault("limit", "10"));
+        var found = ids
+                .subList(0, query.containsKey("starting_after") ? ids.indexOf(query.get("starting_after")) : ids.size())
+                .reversed()
+                .stream()
+                .map(this::get)
+                .takeWhile(it -> it.path("created").asLong() >= Long.parseLong(query.getOrDefault("created[gte]", "0")))
+                .filter(it -> !query.containsKey("types[0]") || query.containsValue(text(it, "type")))
+                .limit(limit + 1L)
+                .toList();
+        var page = JsonNodeFactory.instance.objectNode().put("object", "list").put("has_more", found.size() > limit);
+        page.putArray("data").addAll(found.subList(0, Math.min(limit, found.size())));
+        return Reply.ok(page);
+    }
+
+    Stream<ObjectNode> of(String kind, JsonNode intent) {
+        return lists.getOrDefault(kind + text(intent, "id"), List.of()).stream().map(this::get);
+    }
+
+    Reply enter(ObjectNode it, String status, String type) {
+        var event = made("evt", "event").put("type", type);
+        event.putObject("data")
+                .set(
+                        "object",
+                        it.put("status", status).put("changed", clock.millis()).deepCopy());
+        remember(event);
+        listener.accept(event);
+        return Reply.ok(it);
+    }
+
+    /** The events hold everything: books that remember those of others go on where they were. */
+    void remember(ObjectNode event) {
+        ObjectNode changed = event.at("/data/object").deepCopy();
+        for (ObjectNode it : List.of(changed, event)) {
+            if (objects.put(text(it, "id"), it) == null) {
+                lists.computeIfAbsent(text(it, "object") + text(it, "payment_intent"), kind -> new ArrayList<>())
+                        .add(text(it, "id"));
+            }
+        }
+        undecided.remove(text(changed, "id"));
+        if (changed.path("doomed").asBoolean()
+                || text(changed, "status").matches("requires_action|processing|pending|needs_response")) {
+            undecided.add(text(changed, "id"));
+        }
+    }
+
+    ObjectNode made(String prefix, String kind) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", prefix + "_3StandIn" + objects.size())
+                .put("object", kind)
+                .put("livemode", false)
+                .put("created", clock.instant().getEpochSecond());
+    }
+
+    ObjectNode get(String id) {
+        return Objects.requireNonNull(objects.get(id));
+    }
+
+    static String text(JsonNode it, String field) {
+        return it.path(field).asText();
+    }
+}
