@@ -216,7 +216,8 @@ public final class RabbitAdmin {
         return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    private void deleteIfThere(String path) {
+    /** Any deletion; that it is not there is fine. */
+    public void deleteIfThere(String path) {
         try {
             delete(path);
         } catch (RabbitAdminException e) {

@@ -1,5 +1,6 @@
 package dev.warren.system;
 
+import dev.warren.system.launcher.ListenerCommand;
 import dev.warren.local.LocalException;
 import dev.warren.system.bench.BenchCommand;
 import dev.warren.system.bench.ContestCommand;
@@ -53,7 +54,8 @@ import picocli.CommandLine.Model.OptionSpec;
             DeadLettersCommand.class,
             RecordCommand.class,
             ReplayCommand.class,
-            TokenCommand.class,
+            ListenerCommand.class,
+TokenCommand.class,
             NewCommand.class,
             SimulateCommand.class,
             TopologyCommand.class,

@@ -6,10 +6,12 @@ import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdminException;
 import dev.warren.system.launcher.State.Broker;
 import dev.warren.system.launcher.State.BrokerKind;
+import dev.warren.system.topology.Listeners;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Brokers that were there before us, and how one is admitted to them. */
 record ForeignBroker(Home home, Map<String, String> environment) {
@@ -60,6 +62,24 @@ record ForeignBroker(Home home, Map<String, String> environment) {
         }
         var guest = new RabbitAdmin(URI.create(BrokerPorts.USUAL.managementUrl()), "guest", "guest");
         return guest.admitsUs() ? Optional.of(admitted(BrokerKind.FOUND, "127.0.0.1", port, guest)) : Optional.empty();
+    }
+
+    /** Of the named broker, which need not have anything to do with {@code up}. */
+    Listeners listeners() {
+        URI amqp = uri(URI_SETTING, "BROKER_URI", "amqp://host:5672");
+        if (amqp.getHost() == null || !environment.containsKey(ADMIN_SETTING)) {
+            throw new LocalException(
+                    "BROKER_URI",
+                    "%s must read amqp://host:5672, and %s http://user:password@host:15672"
+                            .formatted(URI_SETTING, ADMIN_SETTING));
+        }
+        RabbitAdmin admin = namedAdmin();
+        var broker = admin.connections(amqp.getHost(), amqp.getPort(), BrokerPart.VHOST);
+        if ("amqps".equals(amqp.getScheme())) {
+            broker.setSocketFactory(SSLSocketFactory.getDefault());
+            broker.enableHostnameVerification();
+        }
+        return new Listeners(admin, broker);
     }
 
     private RabbitAdmin namedAdmin() {

@@ -132,7 +132,7 @@ public final class Running {
                         .collect(Collectors.toMap(QueueView::name, QueueView::messages));
     }
 
-    private RabbitAdmin admin() {
+    RabbitAdmin admin() {
         return new BrokerPart(home, System.getenv()).admin(state.broker());
     }
 

@@ -1,0 +1,216 @@
+package dev.warren.system.topology;
+
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.events.Catalogue;
+import dev.warren.local.LocalException;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.RabbitAdmin.BindingView;
+import dev.warren.local.RabbitAdmin.QueueView;
+import dev.warren.local.Secrets;
+import dev.warren.messaging.Participant;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Other teams' access to events. User, exchange and queue of each are called {@code NAME.listener}, which no service can be; the broker alone
+ * knows who there is. Every method blocks, and may be repeated after a failure.
+ */
+public record Listeners(RabbitAdmin admin, ConnectionFactory broker) {
+
+    private static final String SUFFIX = ".listener";
+    private static final List<String> QUEUES = List.of("", ".retry", ".dead");
+    private static final int MOST_MESSAGES = 100_000;
+    private static final int MOST_BYTES = 100_000_000;
+    private static final int MOST_CONNECTIONS = 20;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
+    private static final Duration CONFIRMED = Duration.ofSeconds(30);
+
+    /** @throws LocalException {@code BAD_OPTION} if a listener cannot have that name */
+    public static String queueOf(String name) {
+        if (!name.matches("[a-z][a-z0-9-]{0,39}")) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    "a listener's name must be up to 40 of a-z, 0-9 and -, a letter first, but was " + name);
+        }
+        return name + SUFFIX;
+    }
+
+    /**
+     * Makes what is missing, and binds the queue to exactly these types.
+     *
+     * @return the password; empty if the listener keeps the one it has
+     */
+    public Optional<String> add(String name, Set<String> types, boolean newPassword) {
+        String queue = queueOf(name);
+        types.forEach(Listeners::requireOffered);
+        admin.put(path("exchanges", queue), Map.of("type", "direct", "durable", true));
+        // A full queue that refused messages would hold them in the publisher's outbox, and in the end stop orders.
+        declare(
+                queue,
+                "",
+                Map.of(
+                        "overflow",
+                        "drop-head",
+                        "dead-letter-exchange",
+                        queue,
+                        "dead-letter-routing-key",
+                        queue + ".dead"));
+        declare(queue, ".dead", Map.of("overflow", "drop-head"));
+        declare(
+                queue,
+                ".retry",
+                Map.of(
+                        "overflow",
+                        "reject-publish",
+                        "message-ttl",
+                        RETRY_AFTER.toMillis(),
+                        "dead-letter-strategy",
+                        "at-least-once",
+                        "dead-letter-exchange",
+                        queue,
+                        "dead-letter-routing-key",
+                        queue));
+        types.forEach(type -> admin.post(binding(Participant.exchangeOf(type), queue), Map.of("routing_key", type)));
+        bindings(queue)
+                .filter(it -> !types.contains(it.routingKey()))
+                .forEach(it -> admin.delete(binding(it.source(), queue) + "/" + RabbitAdmin.encoded(it.routingKey())));
+
+        Optional<String> password =
+                newPassword || !names("users").contains(queue) ? Optional.of(Secrets.newPassword()) : Optional.empty();
+        password.ifPresent(it -> admin.putUser(queue, it, ""));
+        admin.put("user-limits/" + queue + "/max-connections", Map.of("value", MOST_CONNECTIONS));
+        admin.grant(
+                queue, broker.getVirtualHost(), "^$", exactly(queue), exactly(queue) + "|" + exactly(queue + ".dead"));
+        return password;
+    }
+
+    private static void requireOffered(String type) {
+        if (SystemTopology.personal().contains(type)) {
+            throw new LocalException(
+                    "PERSONAL_DATA",
+                    type
+                            + " holds names and addresses, which erasing a user could not reach in a listener's queue: leave it out");
+        }
+        if (!Catalogue.names().contains(type)) {
+            throw new LocalException(
+                    "UNKNOWN_EVENT",
+                    "there is no event %s. There are %s"
+                            .formatted(type, String.join(", ", new TreeSet<>(Catalogue.impersonal()))));
+        }
+    }
+
+    private void declare(String exchange, String suffix, Map<String, Object> rules) {
+        String queue = exchange + suffix;
+        var definition = new HashMap<>(rules);
+        // RabbitMQ 4 would otherwise give up on a healthy message after 20 restarts of its consumer.
+        definition.putAll(
+                Map.of("max-length", MOST_MESSAGES, "max-length-bytes", MOST_BYTES, "delivery-limit", 1_000_000_000));
+        admin.put(
+                path("policies", queue),
+                Map.of("pattern", exactly(queue), "apply-to", "queues", "definition", definition));
+        admin.put(path("queues", queue), Map.of("durable", true, "arguments", Map.of("x-queue-type", "quorum")));
+        admin.post(binding(exchange, queue), Map.of("routing_key", queue));
+    }
+
+    /** Closes its connections, and deletes its messages too. */
+    public void remove(String name) {
+        String queue = existing(name);
+        admin.deleteUser(queue);
+        for (String suffix : QUEUES) {
+            admin.deleteIfThere(path("queues", queue + suffix));
+            admin.deleteIfThere(path("policies", queue + suffix));
+        }
+        // Last, because a listener is known by it.
+        admin.deleteIfThere(path("exchanges", queue));
+    }
+
+    /** Moves the dead letters that are there now back to the queue, with all attempts ahead of them; returns how many. */
+    public long redrive(String name) throws IOException, TimeoutException, InterruptedException {
+        String queue = existing(name);
+        try (var connection = broker.newConnection("listener redrive");
+                var channel = connection.createChannel()) {
+            channel.confirmSelect();
+            long waiting = channel.messageCount(queue + ".dead");
+            for (long moved = 0; moved < waiting; moved++) {
+                var letter = channel.basicGet(queue + ".dead", false);
+                if (letter == null) {
+                    return moved;
+                }
+                var headers = new HashMap<>(
+                        Objects.requireNonNullElse(letter.getProps().getHeaders(), Map.of()));
+                // With its old x-death the broker would take the next retry for a cycle.
+                headers.keySet().removeIf(header -> header.startsWith("x-") || header.equals("attempts"));
+                channel.basicPublish(
+                        queue,
+                        queue,
+                        letter.getProps().builder().headers(headers).build(),
+                        letter.getBody());
+                channel.waitForConfirmsOrDie(CONFIRMED.toMillis());
+                channel.basicAck(letter.getEnvelope().getDeliveryTag(), false);
+            }
+            return waiting;
+        }
+    }
+
+    /** A line for each; the broker's counts are some seconds old. */
+    public List<String> list() {
+        var messages = admin.queues(broker.getVirtualHost()).stream()
+                .collect(Collectors.toMap(QueueView::name, QueueView::messages));
+        return all().stream()
+                .map(queue -> "%s: %s waiting, %s to be retried, %s dead; bound to %s"
+                        .formatted(
+                                queue.replace(SUFFIX, ""),
+                                messages.getOrDefault(queue, 0L),
+                                messages.getOrDefault(queue + ".retry", 0L),
+                                messages.getOrDefault(queue + ".dead", 0L),
+                                bindings(queue)
+                                        .map(BindingView::routingKey)
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))))
+                .toList();
+    }
+
+    private String existing(String name) {
+        if (!all().contains(queueOf(name))) {
+            throw new LocalException("NOT_FOUND", "there is no listener " + name + ": ./warren listener list");
+        }
+        return queueOf(name);
+    }
+
+    private List<String> all() {
+        return names("exchanges/" + RabbitAdmin.encoded(broker.getVirtualHost())).stream()
+                .filter(it -> it.endsWith(SUFFIX))
+                .toList();
+    }
+
+    private List<String> names(String path) {
+        return admin.get(path).valueStream().map(it -> it.path("name").asText()).toList();
+    }
+
+    private Stream<BindingView> bindings(String queue) {
+        return admin.bindings(broker.getVirtualHost()).stream()
+                .filter(it -> it.destination().equals(queue) && it.source().endsWith(".events"));
+    }
+
+    private String binding(String exchange, String queue) {
+        return path("bindings", "e/" + exchange + "/q/" + queue);
+    }
+
+    private String path(String kind, String name) {
+        return kind + "/" + RabbitAdmin.encoded(broker.getVirtualHost()) + "/" + name;
+    }
+
+    private static String exactly(String name) {
+        return "^" + name.replace(".", "\\.") + "$";
+    }
+}

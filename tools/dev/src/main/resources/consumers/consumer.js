@@ -1,0 +1,27 @@
+// npm install amqplib; node consumer.js
+const amqp = require('amqplib')
+
+const QUEUE = 'NAME.listener'
+
+async function handle(id, type, data) {
+  // An event may come twice: store its id together with what you do, and skip those you know.
+  console.log(id, type, data.userId)
+}
+
+amqp.connect(process.env.BROKER_URI).then(async (connection) => {
+  const channel = await connection.createConfirmChannel()
+  await channel.prefetch(20)
+  await channel.consume(QUEUE, async (message) => {
+    const { properties, content } = message
+    try {
+      await handle(properties.messageId, properties.type, JSON.parse(content))
+    } catch (failure) {
+      console.log(properties.messageId, 'failed:', String(failure))
+      const attempts = (properties.headers.attempts ?? 0) + 1
+      Object.assign(properties.headers, { attempts, reason: String(failure).slice(0, 1000) })
+      channel.publish(QUEUE, QUEUE + (attempts < 10 ? '.retry' : '.dead'), content, properties)
+      await channel.waitForConfirms()
+    }
+    channel.ack(message)
+  })
+})
