@@ -193,6 +193,12 @@ public final class AccessMatrix {
             } else {
                 expect(403, operation, owners.thing(), "support", TestTokens.support());
             }
+            expect(
+                    operation.route().equals("GET /events") ? 200 : 403,
+                    operation,
+                    owners.thing(),
+                    "a listener",
+                    TestTokens.listener());
             operation.check().accept(operation);
         }
         hurried();

@@ -41,6 +41,10 @@ public final class TestTokens {
         return signed(HS256, SECRET, claims("warren", "warren", "support", "customer\",\"warren-support", 600));
     }
 
+    public static String listener() {
+        return signed(HS256, SECRET, claims("warren", "warren", "points-team", "warren-listener", 600));
+    }
+
     /** By what is wrong with them: of an operator, so that whoever lets one in lets it do anything. */
     static Map<String, String> bad() {
         var bad = new LinkedHashMap<String, String>();

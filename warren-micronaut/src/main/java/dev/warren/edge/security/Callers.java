@@ -35,7 +35,9 @@ final class Callers {
     /** {@link TokenVerifier} lets no customer pass whose name is not an id, and nobody without a role. */
     private static Caller of(Authentication token) {
         Instant until = (Instant) token.getAttributes().getOrDefault(TokenVerifier.UNTIL, Instant.MIN);
-        return token.getRoles().contains(Roles.OPERATOR) || token.getRoles().contains(Roles.SUPPORT)
+        return token.getRoles().contains(Roles.OPERATOR)
+                        || token.getRoles().contains(Roles.SUPPORT)
+                        || token.getRoles().contains(Roles.LISTENER)
                 ? Caller.operator(token.getName(), until)
                 : Caller.customer(UUID.fromString(token.getName()), until);
     }

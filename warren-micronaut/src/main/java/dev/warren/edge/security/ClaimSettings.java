@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param customer the role that makes a caller a customer
  * @param operator the role that makes a caller an operator
  * @param support the role that lets a caller read and cancel for everybody
+ * @param listener the role that lets a caller without another role read {@code GET /events}
  */
 @ConfigurationProperties("edge.security.claims")
 record ClaimSettings(
@@ -26,18 +27,36 @@ record ClaimSettings(
         @Bindable(defaultValue = "sub") String user,
         @Bindable(defaultValue = Roles.CUSTOMER) String customer,
         @Bindable(defaultValue = Roles.OPERATOR) String operator,
-        @Bindable(defaultValue = Roles.SUPPORT) String support) {
+        @Bindable(defaultValue = Roles.SUPPORT) String support,
+        @Bindable(defaultValue = Roles.LISTENER) String listener) {
 
     /** Strings by their definition (RFC 8693, 4.2). Elsewhere a name may have a space in it, and must not become two. */
     private static final Set<String> SEPARATED_BY_SPACES = Set.of("scope", "scp");
 
     ClaimSettings {
-        Map.of("roles", roles, "user", user, "customer", customer, "operator", operator, "support", support)
+        Map.of(
+                        "roles",
+                        roles,
+                        "user",
+                        user,
+                        "customer",
+                        customer,
+                        "operator",
+                        operator,
+                        "support",
+                        support,
+                        "listener",
+                        listener)
                 .forEach(ClaimSettings::requireName);
         if (support.equals(customer) || support.equals(operator)) {
             throw new ConfigurationException(
                     "SECURITY_CLAIMS: edge.security.claims.support must be a role of its own but was \"%s\""
                             .formatted(support));
+        }
+        if (List.of(customer, operator, support).contains(listener)) {
+            throw new ConfigurationException(
+                    "SECURITY_CLAIMS: edge.security.claims.listener must be a role of its own but was \"%s\""
+                            .formatted(listener));
         }
         if (customer.equals(operator)) {
             throw new ConfigurationException(
@@ -63,6 +82,9 @@ record ClaimSettings(
         if (named.contains(support) && !named.contains(operator)) {
             // No customer besides: it would do for everybody what customers may do for themselves.
             return List.of(Roles.SUPPORT);
+        }
+        if (named.contains(listener) && !named.contains(operator) && !named.contains(customer)) {
+            return List.of(Roles.LISTENER);
         }
         return Stream.of(Roles.CUSTOMER, Roles.OPERATOR)
                 .filter(role -> named.contains(role.equals(Roles.OPERATOR) ? operator : customer))

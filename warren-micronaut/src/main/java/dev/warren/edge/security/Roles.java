@@ -12,6 +12,9 @@ public final class Roles {
     /** Sees everybody's, and does only what names this role. */
     public static final String SUPPORT = "warren-support";
 
+    /** Reads everybody's events at {@code GET /events}, and nothing else. */
+    public static final String LISTENER = "warren-listener";
+
     /** Sees and does everything. */
     public static final String OPERATOR = "operator";
 

@@ -41,6 +41,11 @@ public final class TokenSigner {
         return sign(name, Roles.SUPPORT, validFor);
     }
 
+    /** @param name by which its connections are counted */
+    public String listener(String name, Duration validFor) {
+        return sign(name, Roles.LISTENER, validFor);
+    }
+
     private String sign(String subject, String role, Duration validFor) {
         Instant now = clock.instant();
         var claims = new JWTClaimsSet.Builder()

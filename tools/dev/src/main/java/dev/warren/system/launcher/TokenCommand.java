@@ -28,6 +28,12 @@ public final class TokenCommand extends WritingCommand {
         @Option(names = "--support", description = "For somebody in support, who may read and cancel.")
         private boolean support;
 
+        @Option(
+                names = "--listener",
+                paramLabel = "NAME",
+                description = "For another team, which may only read GET /events.")
+        private String listener;
+
         @Option(names = "--operator", description = "For an operator.")
         @SuppressWarnings("unused") // only picocli looks at it: whoever is no user is an operator
         private boolean operator;
@@ -60,13 +66,18 @@ public final class TokenCommand extends WritingCommand {
     @Override
     public Integer call() {
         TokenSigner signer = secret == null ? ofThisSystem() : secret.signer();
-        out().println(
-                        who.support
-                                ? signer.support("support", time())
-                                : who.user == null
-                                        ? signer.operator("operator", time())
-                                        : signer.customer(who.user, time()));
+        out().println(signedBy(signer));
         return 0;
+    }
+
+    private String signedBy(TokenSigner signer) {
+        if (who.user != null) {
+            return signer.customer(who.user, time());
+        }
+        if (who.listener != null) {
+            return signer.listener(who.listener, time());
+        }
+        return who.support ? signer.support("support", time()) : signer.operator("operator", time());
     }
 
     private static TokenSigner ofThisSystem() {
