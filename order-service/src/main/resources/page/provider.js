@@ -65,7 +65,7 @@ export function mount(section, { api, onSecond, alarm, say }) {
     inForce.dataset.state = switches.outage ? "bad" : inWords(switches) === inWords(WELL) ? "good" : "changed";
   }
 
-  every(3, onSecond, async () => {
+  every(1, onSecond, async () => {
     try {
       const switches = await api.get(PATH);
       form.hidden = false;

@@ -61,6 +61,8 @@ export function mount(section, { api, onSecond, alarm }) {
 
   const unwell = () => alive().filter((it) => ![undefined, UNKNOWN, WELL].includes(it.says)).map(({ name, port, says }) => `${name} at port ${port}: ${says}.`);
 
+  const raise = () => alarm("services", [missing(), ...unwell()].filter(Boolean).join(" "));
+
   function shown(now) {
     return [...seen.values()]
       .sort((one, other) => one.name.localeCompare(other.name) || one.startedAt.localeCompare(other.startedAt))
@@ -80,7 +82,7 @@ export function mount(section, { api, onSecond, alarm }) {
     try {
       note((await api.get("/services")).items, Date.now());
       setText(trouble, missing());
-      alarm("services", [missing(), ...unwell()].filter(Boolean).join(" "));
+      raise();
       alive().filter((it) => it.says === undefined).forEach(askHealth);
     } catch (problem) {
       setText(trouble, problem.message);
@@ -97,10 +99,11 @@ export function mount(section, { api, onSecond, alarm }) {
       // What an instance says when it is not well comes with 503.
       instance.says = problem.told?.details ? inWords(problem.told) : SILENCES.includes(problem.code) ? "does not answer" : problem.message;
     }
+    raise();
   }
 
   every(1, onSecond, look);
-  every(3, onSecond, () => Promise.all(alive().map(askHealth)));
+  every(1, onSecond, () => Promise.all(alive().map(askHealth)));
 }
 
 function row({ key, name, port, version, startedAt, kind, state, says }) {

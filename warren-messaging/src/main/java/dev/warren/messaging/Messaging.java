@@ -355,8 +355,7 @@ public final class Messaging implements AutoCloseable {
     public Map<String, Object> condition() {
         var serving = served(runtime);
         var details = serving.condition().inWords();
-        serving.dependency()
-                .ifPresent(it -> details.put(it.name(), it.isUp() ? "up" : "down: only probed, messages wait"));
+        serving.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
         details.put("clock", clockTrouble().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
         return details;

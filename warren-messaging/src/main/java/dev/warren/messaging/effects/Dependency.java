@@ -7,7 +7,9 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig.SlidingWindowT
 import io.github.resilience4j.circuitbreaker.event.CircuitBreakerOnStateTransitionEvent;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +29,11 @@ public final class Dependency {
     private static final int LEAST = 10;
 
     private final CircuitBreaker breaker;
+    private final Supplier<Optional<String>> trouble;
+    private volatile boolean answeredLast = true;
 
-    Dependency(String name, Duration probeInterval, Clock clock) {
+    Dependency(String name, Duration probeInterval, Clock clock, Supplier<Optional<String>> trouble) {
+        this.trouble = trouble;
         breaker = CircuitBreaker.of(
                 name,
                 CircuitBreakerConfig.custom()
@@ -50,6 +55,16 @@ public final class Dependency {
         return breaker.getState() == CircuitBreaker.State.CLOSED;
     }
 
+    /** For health. The breaker needs many calls to open, which a quiet system takes long to make; people are told of the first. */
+    public String inWords() {
+        if (!isUp()) {
+            return "down: only probed, messages wait";
+        }
+        return trouble.get()
+                .map("failing: "::concat)
+                .orElse(answeredLast ? "up" : "failing: the last call got no answer");
+    }
+
     /** Takes the right to make one call, to be given back by {@link #called} or {@link #notCalled}. */
     boolean mayBeCalled() {
         return breaker.tryAcquirePermission();
@@ -57,6 +72,7 @@ public final class Dependency {
 
     /** @param answered false for an outage */
     void called(boolean answered) {
+        answeredLast = answered;
         breaker.onResult(0, TimeUnit.NANOSECONDS, answered);
     }
 

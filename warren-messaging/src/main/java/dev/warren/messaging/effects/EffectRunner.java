@@ -71,7 +71,8 @@ public final class EffectRunner<I, F> {
         this.tracing = machine.tracing();
         this.meters = meters;
         this.threads = machine.effectThreads();
-        this.dependency = new Dependency(effects.dependency(), configuration.probeInterval(), machine.clock());
+        this.dependency =
+                new Dependency(effects.dependency(), configuration.probeInterval(), machine.clock(), effects::trouble);
         this.results = results;
         this.places = new Semaphore(configuration.effectConcurrency());
         this.backlog = configuration.effectBacklog();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.tally.ShiftedClock;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DependencyTest {
@@ -11,7 +12,8 @@ class DependencyTest {
     private static final Duration PROBE_INTERVAL = Duration.ofMinutes(2);
 
     private final ShiftedClock clock = new ShiftedClock();
-    private final Dependency dependency = new Dependency("the-world", PROBE_INTERVAL, clock);
+    private Optional<String> trouble = Optional.empty();
+    private final Dependency dependency = new Dependency("the-world", PROBE_INTERVAL, clock, () -> trouble);
 
     private void calls(int times, boolean answered) {
         for (int i = 0; i < times; i++) {
@@ -57,5 +59,15 @@ class DependencyTest {
         dependency.notCalled();
         calls(1, true);
         assertThat(dependency.isUp()).isTrue();
+    }
+
+    @Test
+    void people_are_told_of_trouble_before_the_breaker_opens() {
+        dependency.called(false);
+        assertThat(dependency.inWords()).isEqualTo("failing: the last call got no answer");
+        dependency.called(true);
+        assertThat(dependency.inWords()).isEqualTo("up");
+        trouble = Optional.of("it is switched off");
+        assertThat(dependency.inWords()).isEqualTo("failing: it is switched off");
     }
 }

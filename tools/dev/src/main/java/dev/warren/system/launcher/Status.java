@@ -51,6 +51,9 @@ public final class Status extends WritingCommand {
         missing.forEach(status.putArray("missing")::add);
         infrastructure(missing);
         text.append(running ? "Everything runs." : "Not everything runs: ./warren up starts what is missing.");
+        if (services.valueStream().anyMatch(it -> !it.path("troubles").isEmpty())) {
+            text.append(" Look at what is marked with !: docs/operations.md tells what to do.");
+        }
         if (asJson) {
             out().println(status.toPrettyString());
         } else {
@@ -105,6 +108,11 @@ public final class Status extends WritingCommand {
             });
         }
         row(instance.label(), alive && !ready ? "not ready" : node.path("state").asText(), detail.toString());
+        ArrayNode troubles = node.putArray("troubles");
+        for (String trouble : alive && isOfEngine ? edge.troubles() : List.<String>of()) {
+            troubles.add(trouble);
+            row("", "!", trouble);
+        }
         return node.put("log", home.log(instance.label()).toString());
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.system.load;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -88,7 +89,19 @@ public final class Edge {
         }
     }
 
-    /** The state of every instance that the service knows, by {@code service@port}; none if it does not answer. */
+    /** What its health calls neither up nor a matter of course, in its own words; nothing if it does not answer. */
+public List<String> troubles() {
+try {
+return get("/health").body().at("/details/messaging/details").propertyStream()
+.filter(it -> it.getValue().isTextual() && !it.getKey().equals("outbox"))
+.filter(it -> !List.of("up", "yes").contains(it.getValue().asText()))
+.map(it -> it.getKey() + ": " + it.getValue().asText()).toList();
+} catch (IOException e) {
+return List.of();
+}
+}
+
+/** The state of every instance that the service knows, by {@code service@port}; none if it does not answer. */
     public Map<String, String> known() {
         var states = new TreeMap<String, String>();
         try {
