@@ -66,6 +66,7 @@ public final class CheckCommand extends WritingCommand {
         outcome.unknown()
                 .forEach((invariant, lacks) -> out.println("%s cannot be told, or not wholly, without %s: %s"
                         .formatted(invariant, lacks, invariant.text())));
+        system.foreignQueues().forEach(queue -> out.println("not ours, not checked: " + queue));
         out.println("orders %s, violations %s".formatted(outcome.orders(), violations.get()));
         return violations.get() == 0 ? 0 : 1;
     }

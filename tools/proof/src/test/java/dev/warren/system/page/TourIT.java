@@ -1,8 +1,12 @@
 package dev.warren.system.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.check.Limits;
+import dev.warren.system.check.collect.Shares;
+import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
@@ -12,6 +16,8 @@ import dev.warren.system.tour.Tour.Guide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,13 +34,16 @@ class TourIT {
         ServiceProcess orders = system.service("order-service");
         restart(orders, new Extras(List.of(), Map.of("ORDERS_PAYMENT_DEADLINE", "5s")));
         var told = new ArrayList<String>();
+        Set<String> before = violations(system);
         try (var foreign = new ForeignLetters(system)) {
-            new Tour(orders.edge(), system.broker().administrator(), new Listener(told)).run();
+            new Tour(orders.edge(), system.broker().administrator(), new Listener(told, system.edge("payment-service")))
+                    .run();
             foreign.areUntouched();
         } finally {
             restart(orders, Extras.NONE);
             system.awaitReady();
         }
+        assertThat(violations(system)).isSubsetOf(before);
         assertThat(told)
                 .anyMatch(it -> it.startsWith("3: Watch it") && it.endsWith("That is soon."))
                 .contains("3 messages mended")
@@ -43,17 +52,42 @@ class TourIT {
                 .contains("money: 37.50 captured and not refunded = 37.50 of confirmed orders");
     }
 
+    @Test
+    void another_teams_queue_is_listed_apart_whatever_its_name(Rig system) throws Exception {
+        String queue = "order-service.events-audit";
+        try (var connection = system.broker().administrator().newConnection();
+                var channel = connection.createChannel()) {
+            channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+            assertThat(system.live().foreignQueues())
+                    .contains(queue + " holds 0")
+                    .noneMatch(it -> it.contains("user-service"));
+            channel.queueDelete(queue);
+        }
+    }
+
+    /** Of the rule that only what was published is handled: the others need a system at rest. */
+    private static Set<String> violations(Rig system) {
+        var found = new TreeSet<String>();
+        Shares.check(system.live(), Limits.DEFAULT, it -> found.add(it.toString()));
+        found.removeIf(it -> !it.contains("message in the inbox of user-service"));
+        return found;
+    }
+
     private static void restart(ServiceProcess service, Extras extras) {
         service.stop();
         service.launch(extras);
         service.awaitReady();
     }
 
-    private record Listener(List<String> told) implements Guide {
+    private record Listener(List<String> told, Edge payments) implements Guide {
 
         @Override
         public void begins(int number, String title, String text) {
             told.add(number + ": " + title + ": " + text);
+            if (title.startsWith("Watch it")) {
+                await().untilAsserted(() ->
+                        assertThat(payments.troubles()).anyMatch(it -> it.startsWith("payment-provider: ")));
+            }
         }
 
         @Override

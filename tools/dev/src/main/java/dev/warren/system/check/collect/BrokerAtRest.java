@@ -5,13 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Rung;
+import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.check.Evidence.Broker;
 import dev.warren.system.check.Evidence.Broker.Binding;
 import dev.warren.system.check.Evidence.Broker.Queue;
 import dev.warren.system.topology.SystemTopology;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Queues and bindings, as the management API shows them: the counters of queues lag behind by as much as {@link dev.warren.system.rig.Broker#FIGURES_AGE}. */
 final class BrokerAtRest {
@@ -32,15 +36,30 @@ final class BrokerAtRest {
 
     /** Those that must be empty: whatever is on its way to a service, or waits to be tried again. Of services that are not there it may wait for ever. */
     static List<Queue> queues(LiveSystem system) {
-        List<String> alive =
-                system.participants().stream().map(Participant::queue).toList();
-        Set<String> dead =
-                system.participants().stream().map(Participant::deadQueue).collect(Collectors.toSet());
-        var queues = system.admin().get("queues/" + RabbitAdmin.encoded(system.vhost()) + TOTALS);
-        return queues.valueStream()
-                .filter(queue -> queue.path("type").asText().equals("quorum"))
-                .filter(queue -> alive.stream().anyMatch(queue.path("name").asText()::startsWith))
-                .filter(queue -> !dead.contains(queue.path("name").asText()))
+        Set<String> alive =
+                system.participants().stream().flatMap(BrokerAtRest::onTheWayTo).collect(Collectors.toSet());
+        return queues(system, alive::contains);
+    }
+
+    /** Those of other teams, and of services that are not there: what they hold says nothing about the system. */
+    static List<Queue> foreign(LiveSystem system) {
+        Set<String> ours = system.participants().stream()
+                .flatMap(it -> Stream.concat(
+                        onTheWayTo(it), Stream.of(it.deadQueue(), it.requestQueue(), Definitions.JOURNAL)))
+                .collect(Collectors.toSet());
+        return queues(system, name -> !ours.contains(name) && !name.matches("(registry|replies)\\..*"));
+    }
+
+    private static Stream<String> onTheWayTo(Participant service) {
+        return Stream.concat(
+                Stream.of(service.queue()), Stream.of(Rung.values()).map(service::retryQueue));
+    }
+
+    private static List<Queue> queues(LiveSystem system, Predicate<String> named) {
+        return system.admin()
+                .get("queues/" + RabbitAdmin.encoded(system.vhost()) + TOTALS)
+                .valueStream()
+                .filter(queue -> named.test(queue.path("name").asText()))
                 .map(queue -> new Queue(
                         queue.path("name").asText(),
                         queue.path("messages_ready").asLong(),

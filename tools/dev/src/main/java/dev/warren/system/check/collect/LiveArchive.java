@@ -58,6 +58,11 @@ final class LiveArchive implements Archive {
     private static final String PARKED =
             "select '%s', message_id, reason from dead_letters where status = 'PARKED' and ";
 
+    /** The tour's copies are in no journal. What they did to the books is checked like everything else. */
+    private static final String NOT_OF_THE_TOUR = """
+            where message_id::text not in (
+                select message_id from dead_letters where status = 'HANDLED' and position('/tour'::bytea in properties) > 0)""";
+
     /** Where the rows of a kind are, and in which order they are told. */
     private record Table(String service, String rows, String order) {}
 
@@ -191,7 +196,10 @@ final class LiveArchive implements Archive {
     @Override
     public Iterator<UUID> inbox(String service) {
         return database(service)
-                .each(UUID.class, "select message_id from inbox order by right(message_id::text, 17) collate \"C\"");
+                .each(
+                        UUID.class,
+                        "select message_id from inbox %s order by right(message_id::text, 17) collate \"C\""
+                                .formatted(service.equals("user-service") ? NOT_OF_THE_TOUR : ""));
     }
 
     @Override

@@ -58,6 +58,13 @@ public record LiveSystem(
         return rows(service, Number.class, question).getFirst().longValue();
     }
 
+    /** A line for each queue that is not of its services. */
+    public List<String> foreignQueues() {
+        return BrokerAtRest.foreign(this).stream()
+                .map(it -> it.name() + " holds " + (it.ready() + it.unacknowledged()))
+                .toList();
+    }
+
     /** The HTTP edge of an instance of a service, which must be there. */
     public Edge edge(String service) {
         return edges.entrySet().stream()
