@@ -24,7 +24,8 @@ final class DebianPackage {
 
     /** The broker's. */
     static void install(Consumer<String> progress) {
-        install(List.of("rabbitmq-server"), progress).ifPresent(why -> {
+        progress.accept("apt-get install rabbitmq-server …");
+        install(List.of("rabbitmq-server"), line -> {}).ifPresent(why -> {
             throw RabbitInstallation.notInstalled("No rabbitmq-server was found: " + why + ".");
         });
     }

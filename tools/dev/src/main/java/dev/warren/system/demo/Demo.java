@@ -15,6 +15,7 @@ import dev.warren.system.demo.EventTap.Overheard;
 import dev.warren.system.load.Looking;
 import dev.warren.system.load.Orders;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class Demo {
             int number,
             String title,
             String orderId,
+            URI page,
             String status,
             @Nullable String reason,
             String payment,
@@ -140,6 +142,7 @@ public final class Demo {
                 number,
                 story.title(),
                 id,
+                system.edge("order-service").pageOf(id),
                 status,
                 reason,
                 String.join(

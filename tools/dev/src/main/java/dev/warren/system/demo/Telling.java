@@ -59,7 +59,7 @@ public record Telling(PrintWriter out, Ansi ansi) {
     /** The table of outcomes. */
     public synchronized void endings(List<Ending> endings) {
         out.println();
-        out.printf("%-2s  %-24s  %-10s  %-19s  %-10s  %s%n", "#", "order", "status", "reason", "payment", "told");
+        out.printf("%-2s  %-24s  %-10s  %-19s  %-10s  %s%n", "#", "order", "status", "reason", "payment", "mails");
         for (Ending ending : endings) {
             String line = "%-2s  %-24s  %-10s  %-19s  %-10s  %s"
                     .formatted(
@@ -70,6 +70,7 @@ public record Telling(PrintWriter out, Ansi ansi) {
                             ending.payment().isEmpty() ? "none" : ending.payment(),
                             ending.mails());
             out.println(ansi.string(ending.asAnnounced() ? line : "@|bold,red " + line + "   NOT AS ANNOUNCED|@"));
+            out.println("    " + ending.page());
         }
         out.println();
         out.flush();

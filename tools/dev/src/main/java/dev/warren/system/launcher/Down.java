@@ -1,50 +1,97 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.Folders;
+import dev.warren.local.LocalException;
 import dev.warren.local.Together;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Stops what {@code up} has started and nothing else: the services together, then the mail sink, the database, the broker. */
 @Command(name = "down", description = "Stop what up has started, and nothing else.")
 public final class Down implements Callable<Integer> {
+
+    @Option(names = "--forget", description = "Then delete all local data, to start afresh. Asks once.")
+    private boolean forget;
+
+    @Option(names = "--yes", description = "Do not ask.")
+    private boolean yes;
+
     private final Home home = Home.here();
     private final Parts parts = Parts.of(home, System.getenv());
     private final StateFile file = StateFile.of(home);
     private final Steps steps = new Steps(System.out);
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        if (forget && !yes) {
+            confirm();
+        }
         OneAtATime turn = OneAtATime.in(home);
         try {
             State state = file.read();
-            if (!parts.anythingRuns(state)) {
-                file.delete();
-                System.out.println("Nothing runs here.");
-                return 0;
+            stopAll(state);
+            if (forget) {
+                deleteData(home);
+                if (state.startedBroker() == null || !state.broker().isOurs()) {
+                    System.out.println(
+                            "If the broker is not one that up started, it keeps its queues: ./warren up --fresh empties them.");
+                }
             }
-            stopServices(state);
-            parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
-            if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
-                stop("mail sink", () -> parts.mail().stop(state.mail()));
-            }
-            if (parts.database().isOursRunning()) {
-                stop("database", parts.database()::stop);
-            }
-            if (parts.broker().isOursRunning()) {
-                stop("broker", parts.broker()::stop);
-            } else if (state.startedBroker() != null && !state.broker().isOurs()) {
-                System.out.println("  the broker was there before and stays");
-            }
-            file.delete();
-            System.out.println("Warren is down.");
             return 0;
         } finally {
             turn.close();
         }
+    }
+
+    private void confirm() throws IOException {
+        System.out
+                .printf("Delete all orders, users, queues, passwords and logs in %s? [y/N] ", home.local())
+                .flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw new LocalException("NOT_CONFIRMED", "nothing was stopped or deleted: answer y, or add --yes");
+        }
+    }
+
+    /** Of a system that does not run. */
+    static void deleteData(Home home) {
+        StateFile.of(home).delete();
+        List.of(home.broker(), home.postgres(), home.secrets(), home.logs(), new StripePart(home).folder())
+                .forEach(Folders::delete);
+        new ContainerBroker(home).deleteData();
+        System.out.println("deleted all local data in " + home.local());
+    }
+
+    private void stopAll(State state) {
+        if (!parts.anythingRuns(state)) {
+            file.delete();
+            System.out.println("Nothing runs here.");
+            return;
+        }
+        stopServices(state);
+        parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
+        if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
+            stop("mail sink", () -> parts.mail().stop(state.mail()));
+        }
+        if (parts.database().isOursRunning()) {
+            stop("database", parts.database()::stop);
+        }
+        if (parts.broker().isOursRunning()) {
+            stop("broker", parts.broker()::stop);
+        } else if (state.startedBroker() != null && !state.broker().isOurs()) {
+            System.out.println("  the broker was there before and stays");
+        }
+        file.delete();
+        System.out.println("Warren is down.");
     }
 
     private void stopServices(State state) {

@@ -192,11 +192,11 @@ public final class Running {
     String whereToLookNext() {
         return """
                 Look next at
-                  %-22s the orders, as their API tells them
+                  %-22s the live page: these orders, sample orders, and a tour
                   %-22s their emails
                   %-22s queues, exchanges, users and message rates (login: ./warren status --json)
                   %-22s what the services did, line by line, with trace ids: ./warren logs""".formatted(
-                        state.url(Service.ORDER.port()) + "/orders",
+                        state.url(Service.ORDER.port()) + "/",
                         state.mail().url(),
                         state.broker().managementUrl(),
                         home.project().relativize(home.logs()) + "/");

@@ -1,7 +1,6 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Certificates;
-import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
 import java.nio.file.Path;
@@ -168,16 +167,7 @@ public final class Up implements Callable<Integer> {
             throw new LocalException(
                     "STILL_RUNNING", "--fresh deletes the data of what still runs: ./warren down first.");
         }
-        file.delete();
-        List.of(
-                        home.broker(),
-                        home.postgres(),
-                        home.secrets(),
-                        home.logs(),
-                        parts.stripe().folder())
-                .forEach(Folders::delete);
-        new ContainerBroker(home).deleteData();
-        System.out.println("deleted all local data in " + home.local());
+        Down.deleteData(home);
     }
 
     /** Gives broker and database their certificates, or takes them away, before they are started: what runs keeps what it has. */
@@ -220,7 +210,7 @@ public final class Up implements Callable<Integer> {
         @Override
         public String toString() {
             Map<String, String> rows = new LinkedHashMap<>();
-            rows.put("live page", state.url(Service.ORDER.port()) + "/");
+
             state.instances()
                     .forEach(instance -> rows.put(
                             instance.label(), state.url(state.run(instance).port()) + whence(instance.service())));
@@ -243,11 +233,18 @@ public final class Up implements Callable<Integer> {
                         home.certificates().authority() + "  curl --cacert FILE, or import it into the browser");
             }
             if (state.secured()) {
-                rows.put("tokens", "./warren token --operator, ./warren token --user ID");
+                rows.put("tokens", "./warren token --operator, --support, --listener NAME or --user ID");
             }
             return rows.entrySet().stream()
                     .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))
-                    .collect(Collectors.joining("\n"));
+                    .collect(Collectors.joining("\n", "", next()));
+        }
+
+        private String next() {
+            String first =
+                    new StripePart(home).isWanted() ? "place sample orders there" : "./warren demo places eight orders";
+            return "%n%nThe live page: %s/%nNext: %s; ./warren help lists the commands; ./warren down stops it all."
+                    .formatted(state.url(Service.ORDER.port()), first);
         }
 
         private static String whence(Service service) {

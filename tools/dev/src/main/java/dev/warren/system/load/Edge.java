@@ -1,6 +1,5 @@
 package dev.warren.system.load;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +38,11 @@ public final class Edge {
         this.base = base;
         this.timeout = timeout;
         this.token = token;
+    }
+
+    /** Where the live page shows an order. */
+    public URI pageOf(String order) {
+        return base.resolve("/#/orders/" + order);
     }
 
     /** The same edge for a client of another patience. */
@@ -90,18 +95,22 @@ public final class Edge {
     }
 
     /** What its health calls neither up nor a matter of course, in its own words; nothing if it does not answer. */
-public List<String> troubles() {
-try {
-return get("/health").body().at("/details/messaging/details").propertyStream()
-.filter(it -> it.getValue().isTextual() && !it.getKey().equals("outbox"))
-.filter(it -> !List.of("up", "yes").contains(it.getValue().asText()))
-.map(it -> it.getKey() + ": " + it.getValue().asText()).toList();
-} catch (IOException e) {
-return List.of();
-}
-}
+    public List<String> troubles() {
+        try {
+            return get("/health")
+                    .body()
+                    .at("/details/messaging/details")
+                    .propertyStream()
+                    .filter(it -> it.getValue().isTextual() && !it.getKey().equals("outbox"))
+                    .filter(it -> !List.of("up", "yes").contains(it.getValue().asText()))
+                    .map(it -> it.getKey() + ": " + it.getValue().asText())
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
 
-/** The state of every instance that the service knows, by {@code service@port}; none if it does not answer. */
+    /** The state of every instance that the service knows, by {@code service@port}; none if it does not answer. */
     public Map<String, String> known() {
         var states = new TreeMap<String, String>();
         try {

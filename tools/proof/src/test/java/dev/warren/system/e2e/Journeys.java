@@ -73,6 +73,8 @@ abstract class Journeys {
             }
         }
         String confirmed = endings.getFirst().orderId();
+        telling.endings(endings);
+        assertThat(told.toString()).contains("/#/orders/" + confirmed);
         assertThat(Recording.of(UUID.fromString(confirmed), system().administrator(), AT_MOST))
                 .extracting(event -> Flow.shape(event.type(), event.data()))
                 .containsExactlyInAnyOrderElementsOf(Flow.ofFixture("confirmed"));

@@ -87,7 +87,10 @@ class UpAndDownIT {
 
     @Test
     void comes_up_heals_and_goes_down_as_often_as_asked() throws Exception {
-        assertThat(warren(Map.of(), "up")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren is up."));
+        assertThat(warren(Map.of(), "up"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("Warren is up."))
+                .satisfies(says("The live page: http://127.0.0.1:8080/\nNext: ./warren demo"));
         JsonNode status = status();
         RabbitAdmin broker = admin(status.path("broker").path("management"));
         String rights = "permissions/warren/order-service";
@@ -122,7 +125,12 @@ class UpAndDownIT {
         assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren is down."));
         assertThat(PORTS).allMatch(Ports::isFree);
         assertThat(warren(Map.of(), "status").exitCode()).isEqualTo(3);
-        assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded).satisfies(says("Nothing runs here."));
+        assertThat(warren(Map.of(), "down", "--forget")).satisfies(says("NOT_CONFIRMED"));
+        assertThat(project.resolve(".warren/postgres")).exists();
+        assertThat(warren(Map.of(), "down", "--forget", "--yes"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("Nothing runs here."));
+        assertThat(project.resolve(".warren/postgres")).doesNotExist();
     }
 
     /** Whatever that is written in, beside those that run. */
@@ -233,6 +241,7 @@ class UpAndDownIT {
         builder.environment().put("DOCKER_HOST", "unix://" + project.resolve("docker.sock"));
         builder.environment().putAll(environment);
         Process process = builder.start();
+        process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes());
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
         return new Run(process.exitValue(), output);
