@@ -24,14 +24,26 @@ export function mount(section, { api, feed, onSecond, say }) {
   let view = null;
   let timer = null;
 
-  function openTyped(event) {
+  async function openTyped(event) {
     event.preventDefault();
-    const typed = ID.exec(field.value);
-    if (typed) {
-      location.hash = `#/orders/${typed[0].toLowerCase()}`;
-    } else {
-      tell(`"${field.value}" holds no id of an order, such as 019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071.`);
+    try {
+      location.hash = `#/orders/${await wholeId(field.value)}`;
+    } catch (e) {
+      tell(e.message);
     }
+  }
+
+  async function wholeId(typed) {
+    const whole = ID.exec(typed)?.[0];
+    if (whole) {
+      return whole.toLowerCase();
+    }
+    const end = /\b[0-9a-f]{8}\b/.exec(typed.toLowerCase())?.[0];
+    const found = end ? (await api.get(`/orders?q=${end}`)).items.filter((it) => it.id.endsWith(end)) : [];
+    if (found.length === 1) {
+      return found[0].id;
+    }
+    throw new Error(found.length === 0 ? `"${typed}" holds no id of an order, whole or its last eight characters.` : `Several ids end in ${end}: "Find an order" lists them.`);
   }
 
   function tell(text) {

@@ -28,7 +28,11 @@ public final class LogsCommand extends WritingCommand {
             description = "Only this service, such as order-service, or one instance of it, such as payment-service-2.")
     private String service;
 
-    @Option(names = "--order", paramLabel = "ID", description = "Only what mentions this order.")
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            description = "Only what mentions this order.")
     private UUID order;
 
     @Option(

@@ -14,7 +14,12 @@ public final class RecordCommand extends WritingCommand {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    @Option(names = "--order", paramLabel = "ID", required = true, description = "The order, best once it is settled.")
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            required = true,
+            description = "The order, best once it is settled.")
     private UUID order;
 
     @Override

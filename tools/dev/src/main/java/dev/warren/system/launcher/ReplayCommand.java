@@ -69,7 +69,7 @@ public final class ReplayCommand extends WritingCommand {
             description = "Only events of these types (default: all that the service hears).")
     private Set<String> types = Set.of();
 
-    @Option(names = "--order", paramLabel = "ID", description = "Only what belongs to this order.")
+    @Option(names = "--order", converter = OrderIds.class, paramLabel = "ID", description = "Only what belongs to this order.")
     private UUID order;
 
     @Option(names = "--to-queue", paramLabel = "QUEUE", description = "Whom to tell, for example order-service.events.")

@@ -26,7 +26,11 @@ import picocli.CommandLine.Option;
         exitCodeList = {"1:nothing runs, or the feed was refused", "130:ended by Ctrl-C"})
 public final class WatchCommand extends WritingCommand {
 
-    @Option(names = "--order", paramLabel = "ID", description = "Only the events of this order.")
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            description = "Only the events of this order.")
     private UUID order;
 
     @Override

@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.launcher.OrderIds;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +93,28 @@ class PageQualityIT {
             visit.button("Start the tour").click();
             visit.screenshot(colours == ColorScheme.DARK ? "dark" : "light", "order");
             assertThat(visit.barriers(axe)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_newcomer_places_an_order_without_scrolling_and_opens_it_by_the_id_that_is_shown() {
+        try (var visit = open(new NewContextOptions().setViewportSize(1440, 900))) {
+            visit.sees("connection", "Live since");
+            for (var part : List.of(visit.button("Place 1"), visit.page().locator(".map"))) {
+                var box = part.boundingBox();
+                assertThat(box.y + box.height).isLessThan(900);
+            }
+            visit.button("Place 1").click();
+            String shown = visit.page().locator("ul.latest .id").first().textContent();
+            visit.screenshot("first-sight");
+
+            visit.section("order-id").fill(shown);
+            visit.press("Enter");
+
+            visit.sees("order-title", shown);
+            assertThat(visit.page().url())
+                    .endsWith("/#/orders/" + OrderIds.whole(shown, () -> system.edge("order-service")));
+            assertThat(visit.page().locator("a[href=asyncapi]")).hasAttribute("download", "asyncapi.yaml");
         }
     }
 
