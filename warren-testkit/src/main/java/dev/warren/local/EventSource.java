@@ -99,7 +99,7 @@ public final class EventSource implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             Throwable cause = e.getCause() instanceof IOException broken ? broken : e;
-            return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+            return cause.getMessage() == null ? "no connection" : cause.getMessage();
         }
     }
 

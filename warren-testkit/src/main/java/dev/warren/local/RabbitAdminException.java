@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import java.util.Objects;
+
 /** The management API refused a request or could not be reached. A request that was refused changed nothing. */
 public final class RabbitAdminException extends LocalException {
     private final int status;
@@ -12,7 +14,10 @@ public final class RabbitAdminException extends LocalException {
     }
 
     RabbitAdminException(String request, Throwable cause) {
-        super("BROKER_ADMIN_UNREACHABLE", request + " was not answered: " + cause, cause);
+        super(
+                "BROKER_ADMIN_UNREACHABLE",
+                request + " was not answered: " + Objects.requireNonNullElse(cause.getMessage(), "no connection"),
+                cause);
         this.status = 0;
         this.body = "";
     }

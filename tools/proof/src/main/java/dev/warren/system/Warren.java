@@ -1,7 +1,7 @@
 package dev.warren.system;
 
-import dev.warren.system.launcher.ListenerCommand;
 import dev.warren.local.LocalException;
+import dev.warren.messaging.database.Failures;
 import dev.warren.system.bench.BenchCommand;
 import dev.warren.system.bench.ContestCommand;
 import dev.warren.system.chaos.ChaosCommand;
@@ -11,6 +11,7 @@ import dev.warren.system.launcher.CheckCommand;
 import dev.warren.system.launcher.DeadLettersCommand;
 import dev.warren.system.launcher.DemoCommand;
 import dev.warren.system.launcher.Down;
+import dev.warren.system.launcher.ListenerCommand;
 import dev.warren.system.launcher.LogsCommand;
 import dev.warren.system.launcher.NewCommand;
 import dev.warren.system.launcher.OrdersCommand;
@@ -25,13 +26,19 @@ import dev.warren.system.launcher.Up;
 import dev.warren.system.launcher.WatchCommand;
 import dev.warren.system.simulation.SimulateCommand;
 import dev.warren.system.text.Typed;
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.UUID;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The one command: what follows {@code ./warren}, save {@code test}, which the script runs itself. */
 @Command(
@@ -55,16 +62,16 @@ import picocli.CommandLine.Model.OptionSpec;
             RecordCommand.class,
             ReplayCommand.class,
             ListenerCommand.class,
-TokenCommand.class,
+            TokenCommand.class,
             NewCommand.class,
             SimulateCommand.class,
             TopologyCommand.class,
             DocumentsCommand.class,
             CrashMatrixCommand.class,
             ChaosCommand.class,
+            Warren.TestCommand.class,
             HelpCommand.class
-        },
-        footer = {"", "  test    Run every test: mvn verify, with one real broker for all."})
+        })
 public final class Warren {
     private Warren() {}
 
@@ -76,6 +83,15 @@ public final class Warren {
         var warren = new CommandLine(new Warren());
         withHelp(warren);
         warren.registerConverter(UUID.class, Typed::id).registerConverter(Instant.class, Typed::time);
+        var usual = warren.getParameterExceptionHandler();
+        warren.setParameterExceptionHandler((wrong, arguments) -> {
+            // For the types that it knows, picocli names their classes.
+            String plain = String.valueOf(wrong.getMessage())
+                    .replaceFirst("cannot convert ('.*') to .*?\\(java[\\w.]+: (.*)\\)", "$1: $2");
+            return usual.handleParseException(
+                    plain.equals(wrong.getMessage()) ? wrong : new ParameterException(wrong.getCommandLine(), plain),
+                    arguments);
+        });
         return warren.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof LocalException expected) {
                 command.getErr().println(expected.getMessage());
@@ -84,10 +100,37 @@ public final class Warren {
                         .println("NOT_REACHED: a part of Warren does not answer: ./warren status tells which,"
                                 + " and ./warren up starts it.");
             } else {
-                failure.printStackTrace(command.getErr());
+                command.getErr().println("FAILED: " + Failures.inWords(failure) + kept(failure));
             }
             return 1;
         });
+    }
+
+    /** The stack trace is for whoever reports a defect. */
+    private static String kept(Exception failure) {
+        try {
+            Path file = Files.createTempFile("warren-failure-", ".txt");
+            try (var trace = new PrintWriter(Files.newBufferedWriter(file))) {
+                failure.printStackTrace(trace);
+            }
+            return " (details: " + file + ")";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Here for its help alone. */
+    @Command(name = "test", description = "Run the tests, with one real broker for all. Other options go to Maven.")
+    @SuppressWarnings("unused") // the script reads the options
+    static final class TestCommand {
+        @Option(names = "--against-compose", description = "Test the containers that run: orders, restarts and growth.")
+        private boolean againstCompose;
+
+        @Option(
+                names = "--upgrade-from",
+                paramLabel = "TAG",
+                description = "Let that version (any git reference) give way to this one under load.")
+        private String older;
     }
 
     /** {@code --help} is understood everywhere, as well as {@code help COMMAND}. */

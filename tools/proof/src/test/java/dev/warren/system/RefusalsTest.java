@@ -15,7 +15,9 @@ class RefusalsTest {
                     bench --running                                                    | NOT_RUNNING: not running: broker, database,
                     bench --running --perf-test-seconds 2                              | BAD_OPTION: --perf-test-seconds must be 3 or more but was 2
                     check                                                              | NOT_RUNNING: not running: broker, database,
-                    dead-letters list --service nobody                                 | UNKNOWN_SERVICE: --service must be one of order-service,
+                    topology --write /no/such/folder/file                              | FAILED: no such file: /no/such/folder/file
+            listener list                                                      | NOT_RUNNING: not running: broker.
+            dead-letters list --service nobody                                 | UNKNOWN_SERVICE: --service must be one of order-service,
                     dead-letters redrive --all --service order-service                 | NOT_RUNNING: not running: order-service.
                     replay --from 2026-11-21T08:00:00Z --to-queue order-service.events | NOT_RUNNING: not running: broker.
                     watch                                                              | NOT_RUNNING: not running: order-service.
@@ -32,7 +34,8 @@ class RefusalsTest {
                     replay                                                      | Missing required argument
                     replay --from 2026-11-21T08:00:00Z                          | --to-queue
                     replay flow.jsonl                                           | --to-queue
-                    replay flow.jsonl --from 2026-11-21T08:00:00Z --dry-run     | mutually exclusive
+                    prices export --zone x                                      | option '--zone': 'x': Invalid ID
+            replay flow.jsonl --from 2026-11-21T08:00:00Z --dry-run     | mutually exclusive
                     replay --from yesterday --to-queue order-service.events     | yesterday
                     """)
     void what_makes_no_sense_is_explained(String command, String complaint) {

@@ -22,7 +22,7 @@ public final class BrokerTrouble {
             return RIGHTS.formatted(refused.getReplyText());
         }
         // A connection that just ends gives an exception without a message.
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        return Failures.inWords(cause);
     }
 
     /** Whether the user lacks a right, which no further attempt mends. */

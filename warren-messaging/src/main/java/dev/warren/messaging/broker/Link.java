@@ -6,6 +6,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.UntrustedPeerException;
+import dev.warren.messaging.database.Failures;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -169,7 +170,7 @@ public final class Link implements AutoCloseable {
             case PossibleAuthenticationFailureException refused -> "the broker refused the login or the virtual host";
             case UntrustedPeerException untrusted -> String.valueOf(untrusted.getMessage());
             case UnknownHostException unknown -> "no address for host " + unknown.getMessage();
-            default -> e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage());
+            default -> Failures.inWords(e);
         };
     }
 

@@ -1,7 +1,10 @@
 package dev.warren.messaging.database;
 
 import dev.warren.messaging.UntrustedPeerException;
+import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,6 +86,27 @@ public enum Failures {
         }
         return UntrustedPeerException.of("the database", e)
                 .map(Throwable::getMessage)
-                .orElseGet(() -> e instanceof SQLException ? e.getMessage() : e.toString());
+                .orElseGet(() -> e instanceof SQLException ? e.getMessage() : inWords(e));
+    }
+
+    /** Any failure for people, without the name of a class; never empty. */
+    public static String inWords(Throwable e) {
+        String message = e.getMessage();
+        if (e.getCause() != null
+                && (message == null || message.equals(e.getCause().toString()))) {
+            return inWords(e.getCause());
+        }
+        String kind = e.getClass()
+                .getSimpleName()
+                .replaceFirst("(?<=.)(Exception|Error)$", "")
+                .replaceAll("(?<=[a-z])(?=[A-Z])", " ")
+                .toLowerCase(Locale.ROOT);
+        if (message == null || message.isBlank()) {
+            return kind.isEmpty() ? "no reason given" : kind;
+        }
+        // These name only the thing, not what is wrong with it.
+        return e instanceof FileSystemException || e instanceof UnknownHostException || e instanceof Error
+                ? kind + ": " + message
+                : message;
     }
 }

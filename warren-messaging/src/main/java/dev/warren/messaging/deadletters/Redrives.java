@@ -2,6 +2,7 @@ package dev.warren.messaging.deadletters;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
@@ -141,7 +142,7 @@ final class Redrives implements AutoCloseable {
                 end(Redrive.Status.STOPPED, e.getMessage());
             } catch (SQLException | RuntimeException e) {
                 log.error("redrive {} is given up", id, e);
-                end(Redrive.Status.STOPPED, "given up: " + e);
+                end(Redrive.Status.STOPPED, "given up: " + Failures.reason(e));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -1,5 +1,6 @@
 package dev.warren.messaging.events;
 
+import dev.warren.messaging.database.Failures;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
@@ -178,7 +179,7 @@ public final class EventMessages<E> {
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new UnreadableMessageException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
+            throw new UnreadableMessageException(Failures.inWords(e), e);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestMessages.Received;
@@ -113,7 +114,7 @@ public final class Answering implements AutoCloseable {
                 answered.incrementAndGet();
             }
         } catch (IOException | ShutdownSignalException e) {
-            drop("its answer cannot be sent: " + e);
+            drop("its answer cannot be sent: " + Failures.inWords(e));
         }
     }
 

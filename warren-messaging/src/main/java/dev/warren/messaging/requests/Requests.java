@@ -7,6 +7,7 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestMessages.Refusal;
@@ -163,7 +164,10 @@ public final class Requests implements AutoCloseable {
         try {
             open.channel().basicPublish(Definitions.REQUESTS, properties.getType(), true, properties, body);
         } catch (IOException | ShutdownSignalException e) {
-            outstanding.fail(properties.getCorrelationId(), Reason.BROKER_AWAY, "the request did not get out: " + e);
+            outstanding.fail(
+                    properties.getCorrelationId(),
+                    Reason.BROKER_AWAY,
+                    "the request did not get out: " + Failures.inWords(e));
         } finally {
             open.publishing().unlock();
         }

@@ -64,7 +64,7 @@ class LinkTest {
         next(new AuthenticationFailureException("ACCESS_REFUSED"));
         await().untilAsserted(() -> assertThat(link.trouble()).isEqualTo("the broker refused the login"));
         next(new NoClassDefFoundError("something is not deployed"));
-        await().untilAsserted(() -> assertThat(link.trouble()).contains("NoClassDefFoundError"));
+        await().untilAsserted(() -> assertThat(link.trouble()).contains("no class def found"));
         var connection = new FakeConnection();
         next(connection);
         assertThat(link.await()).isSameAs(connection.connection);

@@ -83,7 +83,9 @@ class FailuresTest {
 
     @Test
     void a_reason_is_never_empty() {
-        assertThat(Failures.reason(new NullPointerException())).contains("NullPointerException");
+        assertThat(Failures.reason(new NullPointerException())).isEqualTo("null pointer");
+        assertThat(Failures.reason(new RuntimeException(new IllegalStateException("no tea"))))
+                .isEqualTo("no tea");
         assertThat(Failures.reason(new SQLException("timed out"))).isEqualTo("timed out");
     }
 }

@@ -145,7 +145,7 @@ class EventMessagesTest {
         assertThatThrownBy(() ->
                         guest.read(received(hello(Greeting.PROCESS, CAUSE).properties()), new byte[0]))
                 .isInstanceOf(UnreadableMessageException.class)
-                .hasMessageContaining("IllegalStateException");
+                .hasMessageContaining("illegal state");
     }
 
     @Test

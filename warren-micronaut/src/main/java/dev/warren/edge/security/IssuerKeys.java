@@ -23,6 +23,7 @@ import com.nimbusds.jose.jwk.source.URLBasedJWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.health.HealthReport;
+import dev.warren.messaging.database.Failures;
 import io.github.bucket4j.Bucket;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.context.annotation.Requires;
@@ -188,7 +189,7 @@ final class IssuerKeys implements JWKSource<SecurityContext> {
         Throwable root = Stream.iterate(thrown, cause -> cause != null, Throwable::getCause)
                 .limit(20)
                 .reduce(thrown, (outer, inner) -> inner);
-        return root.getClass().getSimpleName() + ": " + root.getMessage();
+        return Failures.inWords(root);
     }
 
     /** The keys as the issuer publishes them, fetched anew each time. Blocks for some seconds at most. */

@@ -1,5 +1,6 @@
 package dev.warren.edge.security;
 
+import dev.warren.messaging.database.Failures;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.exceptions.ConfigurationException;
@@ -67,7 +68,7 @@ public record SecuritySettings(
         } catch (IOException e) {
             throw new ConfigurationException(
                     "SECURITY_KEY: edge.security.secret-file must be a file that this service can read but was %s (%s)"
-                            .formatted(file, e.getClass().getSimpleName()),
+                            .formatted(file, Failures.inWords(e)),
                     e);
         }
     }
