@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** Writes the documents to where they are read, after a change of what is asked, said or set. */
 @Command(
         name = "documents",
         description =
-                "Write what follows from the code into the source tree: the OpenAPI and AsyncAPI documents, the list of settings, and what a deployment is told of each service.")
+                "Write what follows from the code into the source tree: the OpenAPI and AsyncAPI documents, the lists of commands and settings, and what a deployment is told of each service.")
 public final class DocumentsCommand implements Callable<Integer> {
 
     static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
@@ -20,9 +22,13 @@ public final class DocumentsCommand implements Callable<Integer> {
     static final Path HINTS =
             Path.of("warren-messaging/src/main/resources/META-INF/spring-configuration-metadata.json");
 
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public Integer call() throws IOException {
         write(Home.here().project());
+        Files.writeString(Home.here().project().resolve("docs/commands.md"), CommandsPage.text(spec.root()));
         return 0;
     }
 
