@@ -83,9 +83,9 @@ tests:
         exp_alerts:
           - exp_labels: { application: 'order-service', instance: '127.0.0.1:8080', job: 'warren', severity: 'critical' }
             exp_annotations:
-              summary: 'order-service hears nothing'
+              summary: 'order-service consumes nothing'
               description: 'Its queue is not consumed; GET /health of the instance says why.'
-              runbook: 'docs/operations.md#a-service-hears-nothing'
+              runbook: 'docs/operations.md#a-service-consumes-nothing'
   - name: WarrenOutboxOld
     interval: 30s
     input_series:

@@ -44,9 +44,9 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.application }} hears nothing"
+          summary: "{{ $labels.application }} consumes nothing"
           description: Its queue is not consumed; GET /health of the instance says why.
-          runbook: docs/operations.md#a-service-hears-nothing
+          runbook: docs/operations.md#a-service-consumes-nothing
 
       - alert: WarrenOutboxOld
         expr: max by (application) (warren_outbox_oldest_age_seconds) > 30

@@ -43,7 +43,7 @@ export async function inspect({ api, say }, service, id, changed) {
     const isEdited = () => body.value !== before;
     const buttons = letter.status === "PARKED"
       ? [
-        button("Send back", () => sendBack(letter, body, isEdited()), "primary"),
+        button("Redrive", () => sendBack(letter, body, isEdited()), "primary"),
         button("Save the edit", () => (isEdited() ? save(letter, body) : setText(trouble, "Nothing is edited yet."))),
         button("Discard…", () => discard(), "danger"),
       ]
@@ -81,7 +81,7 @@ export async function inspect({ api, say }, service, id, changed) {
     try {
       show(await api.post(`${path}/redrive`));
     } catch (problem) {
-      if (problem.code !== "OLDER_THAN_INBOX" || (await ask({ title: "Send it back all the same?", text: problem.message, action: "Send it back" })) === null) {
+      if (problem.code !== "OLDER_THAN_INBOX" || (await ask({ title: "Redrive it all the same?", text: problem.message, action: "Redrive it" })) === null) {
         throw problem;
       }
       show(await api.post(`${path}/redrive?force=true`));
@@ -126,7 +126,7 @@ export async function inspect({ api, say }, service, id, changed) {
   }
 }
 
-const STATUS = { PARKED: "waits for a decision", REDRIVEN: "was sent back, no answer yet", HANDLED: "was sent back and handled", DISCARDED: "was discarded" };
+const STATUS = { PARKED: "waits for a decision", REDRIVEN: "was redriven, no answer yet", HANDLED: "was redriven and handled", DISCARDED: "was discarded" };
 
 function facts({ type, reason, status, messageId, correlationId, attempts, firstFailedAt, lastFailedAt }) {
   const order = correlationId ? h("a", { href: `#/orders/${correlationId}`, onclick: ({ target }) => target.closest("dialog").close() }, correlationId) : null;
@@ -143,7 +143,7 @@ function failures({ headers }) {
   return history.length < 2 ? null : h("details", {}, h("summary", {}, `All ${history.length} failures`), h("ol", {}, history.map((it) => h("li", {}, it))));
 }
 
-const DEEDS = { REDRIVEN: "sent it back", EDITED: "edited it", DISCARDED: "discarded it", ERASED: "erased it" };
+const DEEDS = { REDRIVEN: "redrove it", EDITED: "edited it", DISCARDED: "discarded it", ERASED: "erased it" };
 
 function deeds({ deeds }) {
   return deeds.length === 0

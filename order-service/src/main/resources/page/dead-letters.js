@@ -1,4 +1,4 @@
-// What services could not handle, all services together: list, one opened, many sent back.
+// What services could not handle, all services together: list, one opened, many redriven.
 
 import { inspect } from "./dead-letter.js";
 import { h, setText } from "./dom.js";
@@ -11,7 +11,7 @@ import { clock, count } from "./words.js";
 /** Of each service so many at most: the newest. */
 const SHOWN = 50;
 
-const STATUSES = { PARKED: "waiting for a decision", REDRIVEN: "sent back", HANDLED: "handled", DISCARDED: "discarded" };
+const STATUSES = { PARKED: "waiting for a decision", REDRIVEN: "redriven", HANDLED: "handled", DISCARDED: "discarded" };
 
 export function mount(section, context) {
   const { api, onSecond } = context;
@@ -20,7 +20,7 @@ export function mount(section, context) {
   const summary = h("p", { id: "dead-letters-summary", role: "status" });
   const table = keyedTable("List of dead letters", ["Message", "Service", "Why", "Attempts", "Last failed", "What to do"], row);
   const redrives = redriver(context, look);
-  const sendAll = h("button", { type: "button", onclick: sendAllBack }, "Send all back, one first");
+  const sendAll = h("button", { type: "button", onclick: sendAllBack }, "Redrive all, one first");
   section.append(
     h("p", { class: "hint" }, "A message that cannot be handled waits here with its reason. What follows it passes."),
     h("div", { class: "row" },
@@ -30,7 +30,7 @@ export function mount(section, context) {
     redrives.element, summary, table.element);
   let parked = new Map();
 
-  /** The services that have something to send back, as far as they are shown. */
+  /** The services that have something to redrive, as far as they are shown. */
   const waiting = () => [...parked].filter(([name, n]) => n > 0 && (!service.value || service.value === name)).map(([name]) => name);
 
   async function sendAllBack() {

@@ -13,7 +13,7 @@ const MOST_REMEMBERED = 100;
 /** Orders as they happen: how many, how long they take, where they are. */
 export function mount(section, { api, feed, onSecond }) {
   const counted = statistics();
-  const summary = h("p", { class: "big", id: "flow-summary" }, "Nothing heard yet.");
+  const summary = h("p", { class: "big", id: "flow-summary" }, "No events yet.");
   const note = h("p", { class: "hint", id: "flow-note" });
   const pause = h("button", { type: "button", id: "pause-motion", "aria-pressed": "false" }, "Pause the motion");
   const map = mapOf();

@@ -24,7 +24,7 @@ function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, 
       .filter(([, value]) => typeof value === "string" && value !== "up")
       .map(([name, value]) => `${name} is ${value}`),
   ].filter(Boolean);
-  return troubles.length > 0 || consuming === "yes" ? troubles : [`it hears nothing: ${consuming}`];
+  return troubles.length > 0 || consuming === "yes" ? troubles : [`it consumes nothing: ${consuming}`];
 }
 
 function ofOthers(details) {

@@ -1,4 +1,4 @@
-// Many dead letters sent back at once: one first, the canary, then the rest; it stops at the first that fails again.
+// Many dead letters redriven at once: one first, the canary, then the rest; it stops at the first that fails again.
 
 import { ask } from "./dialog.js";
 import { h, setText } from "./dom.js";
@@ -12,12 +12,12 @@ export function redriver({ api, say }, changed) {
   /** Returns when nothing is under way any more. */
   async function start(services) {
     if (services.length === 0) {
-      say("No dead letter waits to be sent back.");
+      say("No dead letter waits to be redriven.");
       return;
     }
     const forecasts = await Promise.all(services.map(forecast));
-    const text = `All that wait at ${services.join(", ")} are sent back: at each service one at first, then ten, then the rest, and no more as soon as one fails again. Forecast: ${forecasts.join(" ")}`;
-    if ((await ask({ title: "Send all back?", text, action: "Send them back" })) !== null) {
+    const text = `All that wait at ${services.join(", ")} are redriven: at each service one at first, then ten, then the rest, and no more as soon as one fails again. Forecast: ${forecasts.join(" ")}`;
+    if ((await ask({ title: "Redrive all?", text, action: "Redrive them" })) !== null) {
       await Promise.all(services.map(one));
     }
   }
@@ -26,7 +26,7 @@ export function redriver({ api, say }, changed) {
     .then(({ summary }) => `at ${service} ${summary}.`, (problem) => `none for ${service}: ${problem.message}`);
 
   async function one(service) {
-    const bar = h("progress", { value: 0, max: 1, "aria-label": `Sent back and handled at ${service}` });
+    const bar = h("progress", { value: 0, max: 1, "aria-label": `Redriven and handled at ${service}` });
     const line = h("span", {}, `${service}: starting`);
     list.replaceChildren(...[...list.children].filter((it) => it.dataset.service !== service), h("li", { "data-service": service }, bar, " ", line));
     try {

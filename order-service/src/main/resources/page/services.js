@@ -23,7 +23,7 @@ const STATES = { UP: "up", SUSPECT: "suspect: a heartbeat is missing" };
 
 export function mount(section, { api, onSecond, alarm }) {
   const trouble = h("p", { class: "problem", role: "status" });
-  const table = keyedTable("Instances of the services", ["Service", "Instance", "State", "Since", "Says"], row);
+  const table = keyedTable("Instances of the services", ["Service", "Instance", "State", "Since", "Health"], row);
   section.append(trouble, table.element);
   const seen = new Map();
 

@@ -117,14 +117,14 @@ export const STEPS = [
     },
   },
   {
-    title: "Sent back as they are, they fail again",
-    text: "One is sent back at first, the canary, and the others only once it was handled. So a wrong guess costs one attempt, not thousands.",
+    title: "Redriven as they are, they fail again",
+    text: "One is redriven at first, the canary, and the others only once it was handled. So a wrong guess costs one attempt, not thousands.",
     look: [["#dead-letters", "the dead letters, where a button does the same with all that wait"]],
-    act: { label: "Send them back", run: sendBack },
+    act: { label: "Redrive them", run: sendBack },
     seen: async (api, { waiting, sentBack }) => {
       const all = await letters.own(api, waiting);
       if (!sentBack?.failure) {
-        return [{ text: "Nothing was sent back yet", holds: letters.open(all).length === 0 }];
+        return [{ text: "Nothing was redriven yet", holds: letters.open(all).length === 0 }];
       }
       const { sent, handled, failure } = sentBack;
       return [{ text: `${sent} of ${all.length} sent, ${handled} handled: ${failure}`, holds: true }];
@@ -152,14 +152,14 @@ export const STEPS = [
     },
   },
   {
-    title: "Send them back, one first",
+    title: "Redrive them, one first",
     text: "The canary is handled this time, and the others follow. These messages had been handled before they were damaged copies: a second time they change nothing.",
     look: [["#dead-letters", "the dead letters"]],
-    act: { label: "Send them back", run: sendBack },
+    act: { label: "Redrive them", run: sendBack },
     seen: async (api, { waiting }) => {
       const all = await letters.own(api, waiting);
       const handled = all.filter(letters.isHandled).length;
-      return [{ text: all.length === 0 ? "No message was damaged: nothing to send back" : `${handled} of ${all.length} handled`, holds: letters.open(all).length === 0 }];
+      return [{ text: all.length === 0 ? "No message was damaged: nothing to redrive" : `${handled} of ${all.length} handled`, holds: letters.open(all).length === 0 }];
     },
   },
   { title: "The books balance", text: "An outage, cancellations and damaged messages: no credit and no money is lost, and none was taken twice.", look: [], seen: books },

@@ -32,8 +32,8 @@ public record MessagingConfiguration(
         Duration bindingsInterval,
 
         @Setting(
-                meaning = "types to say in another version than the newest, such as `order.placed.v1`; those that "
-                        + "others say have no effect, so all services may be told the same")
+                meaning = "types to publish in another version than the newest, such as `order.placed.v1`; those that "
+                        + "others publish have no effect, so all services may be told the same")
         List<String> versions,
 
         @Setting(

@@ -28,7 +28,7 @@ final class Versions {
         for (String version : chosen) {
             if (!known.contains(version)) {
                 throw new IllegalArgumentException(
-                        "messaging.versions must name versions that can be said but has \"%s\": %s"
+                        "messaging.versions must name versions that can be published but has \"%s\": %s"
                                 .formatted(version, choice(known, version)));
             }
             for (String same : matching(known, it -> unversioned(it).equals(unversioned(version)))) {

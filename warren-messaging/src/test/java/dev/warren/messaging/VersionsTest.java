@@ -25,7 +25,7 @@ class VersionsTest {
     void an_unknown_version_is_refused_with_those_that_there_are() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Versions.saidInstead(KNOWN, List.of("order.placed.v3")))
-                .withMessage("messaging.versions must name versions that can be said but has \"order.placed.v3\":"
+                .withMessage("messaging.versions must name versions that can be published but has \"order.placed.v3\":"
                         + " there is order.placed.v1, order.placed.v2");
     }
 

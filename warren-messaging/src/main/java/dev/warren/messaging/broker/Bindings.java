@@ -142,7 +142,7 @@ public final class Bindings implements Upkeep {
             repaired.addAndGet(missing.size());
             Instant since = allThereAt;
             log.warn(
-                    "{} had lost its bindings {}: bound again. What was said {} is in the journal; to have it handled:"
+                    "{} had lost its bindings {}: bound again. What was published {} is in the journal; to have it handled:"
                             + " ./warren replay --missed --from {} --to-queue {}",
                     participant.queue(),
                     missing,

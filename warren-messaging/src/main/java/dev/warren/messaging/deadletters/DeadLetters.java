@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The dead letters of a service: drained from its dead queue into a table, and what people may do about them. Every deed is one
- * transaction together with its audit row; a message that is sent back leaves through the outbox, under its own id, so the inbox
+ * transaction together with its audit row; a message that is redriven leaves through the outbox, under its own id, so the inbox
  * still holds. Methods block on the database and throw {@link SQLException} when it is away; thread-safe.
  */
 public final class DeadLetters implements AutoCloseable {
@@ -110,12 +110,12 @@ public final class DeadLetters implements AutoCloseable {
         });
     }
 
-    /** Finds out what became of those that were sent back. */
+    /** Finds out what became of those that were redriven. */
     void settle() throws SQLException {
         parked = settled(transaction -> rows.count(transaction, Status.PARKED));
     }
 
-    /** As what became of those that were sent back is known now. */
+    /** As what became of those that were redriven is known now. */
     private <T> T settled(Sql.Work<T> work) throws SQLException {
         return Sql.transact(database, transaction -> {
             rows.settle(transaction);
@@ -183,7 +183,7 @@ public final class DeadLetters implements AutoCloseable {
             if (!rows.replace(transaction, letter, edit)) {
                 throw new RefusedException(
                         Reason.ALIKE,
-                        "another dead letter has the message id %s and this body already: send back or discard that one"
+                        "another dead letter has the message id %s and this body already: redrive or discard that one"
                                 .formatted(edit.messageId().orElse(letter.messageId())));
             }
         });

@@ -1,12 +1,12 @@
 package dev.warren.messaging.events;
 
-import dev.warren.messaging.database.Failures;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Failures;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
@@ -157,7 +157,7 @@ public final class EventMessages<E> {
                                     properties.getMessageId(), properties.getType(), event.getId(), event.getType()));
         }
         if (!participant.hears().contains(event.getType())) {
-            throw new UnreadableMessageException("%s does not hear %s: it hears %s"
+            throw new UnreadableMessageException("%s does not consume %s: it consumes %s"
                     .formatted(
                             participant.name(),
                             event.getType(),

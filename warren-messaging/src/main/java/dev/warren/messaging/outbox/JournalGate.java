@@ -32,7 +32,7 @@ final class JournalGate {
             trouble = trouble(connection);
         }
         if (trouble != null) {
-            log.warn("what is said from now on may be missing in the journal: {}", trouble);
+            log.warn("what is published from now on may be missing in the journal: {}", trouble);
         }
     }
 

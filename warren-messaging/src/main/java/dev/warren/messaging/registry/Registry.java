@@ -81,7 +81,8 @@ public final class Registry implements AutoCloseable {
     private static <T> void count(MeterRegistry meters, String what, T counting, ToDoubleFunction<T> value) {
         FunctionCounter.builder("warren.registry.beats", counting, value)
                 .tag("what", what)
-                .description("Registry messages said and heard, and those that were not understood")
+                .description(
+                        "Registry messages published (said) and consumed (heard), and those that were not understood")
                 .register(meters);
     }
 

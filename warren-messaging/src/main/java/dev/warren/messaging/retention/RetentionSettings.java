@@ -12,7 +12,7 @@ public record RetentionSettings(
         @Setting(
                 usual = "30d",
                 meaning = "ids of handled messages, 8 d to 3650 d: longer than the week for which the journal can "
-                        + "say a message again. An older duplicate meets only the business's own guards")
+                        + "replay a message. An older duplicate meets only the business's own guards")
         Duration inbox,
 
         @Setting(usual = "30d", meaning = "attempts at messages that came back again and again, 1 d to 3650 d")

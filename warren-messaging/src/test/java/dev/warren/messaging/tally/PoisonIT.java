@@ -37,8 +37,8 @@ class PoisonIT {
 
     enum Poison {
         NO_JSON("Unrecognized token"),
-        UNKNOWN_TYPE("does not hear asker.shouted.v1"),
-        UNKNOWN_VERSION("does not hear asker.asked.v2"),
+        UNKNOWN_TYPE("does not consume asker.shouted.v1"),
+        UNKNOWN_VERSION("does not consume asker.asked.v2"),
         VIOLATES_ITS_RECORD("tally"),
         NO_HEADERS("cloudEvents:specversion"),
         CONTRADICTION("nothing to add to tally"),

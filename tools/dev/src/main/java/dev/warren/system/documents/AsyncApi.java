@@ -45,7 +45,7 @@ public final class AsyncApi {
         EventType newest = Catalogue.newest(type);
         String older = newest.equals(type)
                 ? ""
-                : " An older version of %s, said by configuration only.".formatted(newest.name());
+                : " An older version of %s, published by configuration only.".formatted(newest.name());
         return older + (type.personal() ? " Personal data: never in the journal." : "");
     }
 
@@ -118,7 +118,7 @@ public final class AsyncApi {
 
     private void says(Participant participant, String type, boolean durably) {
         ObjectNode operation = operation("send", participant, type);
-        operation.put("summary", "%s says it.".formatted(participant.name()));
+        operation.put("summary", "%s publishes it.".formatted(participant.name()));
         operation
                 .putObject("bindings")
                 .putObject("amqp")
@@ -130,7 +130,7 @@ public final class AsyncApi {
 
     private void hears(Participant participant, String type, String queue) {
         ObjectNode operation = operation("receive", participant, type);
-        operation.put("summary", "%s hears it, on the queue %s.".formatted(participant.name(), queue));
+        operation.put("summary", "%s consumes it, on the queue %s.".formatted(participant.name(), queue));
         operation.putObject("bindings").putObject("amqp").put("ack", true).put("bindingVersion", "0.3.0");
     }
 

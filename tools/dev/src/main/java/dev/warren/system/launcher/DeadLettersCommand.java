@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** What the services could not handle, from the command line: the operations of {@code /dead-letters} on the running system. */
 @Command(
         name = "dead-letters",
-        description = "List, show, send back or discard what the services could not handle.",
+        description = "List, show, redrive or discard what the services could not handle.",
         subcommands = HelpCommand.class)
 public final class DeadLettersCommand extends WritingCommand {
 
@@ -189,7 +189,7 @@ public final class DeadLettersCommand extends WritingCommand {
     @Command(
             name = "redrive",
             description =
-                    "Send dead letters back to their service: those named, or with --all every parked one that matches"
+                    "Redrive dead letters to their service: those named, or with --all every parked one that matches"
                             + " (one first, then ten, then the rest; stops at the first that fails again).",
             exitCodeListHeading = "Exit codes:%n",
             exitCodeList = {"0:all were handled", "1:one failed again, or could not be sent"})
@@ -254,7 +254,7 @@ public final class DeadLettersCommand extends WritingCommand {
         }
         JsonNode end = letters.progress(id);
         out().printf(
-                        "%s: %s of %s sent back, %s handled; %s%n",
+                        "%s: %s of %s redriven, %s handled; %s%n",
                         service,
                         end.get("sent").asLong(),
                         end.get("matching").asLong(),

@@ -98,7 +98,7 @@ public final class Guests {
             if (!unheard.isEmpty()) {
                 throw new LocalException(
                         "NOBODY_SAYS",
-                        "%s in %s wants to hear %s, which nobody says. There is %s"
+                        "%s in %s wants to consume %s, which nobody publishes. There is %s"
                                 .formatted(
                                         guest.label(),
                                         guest.described().folder(),

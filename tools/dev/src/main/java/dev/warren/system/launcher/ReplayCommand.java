@@ -29,15 +29,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Tells a service again what was said. */
+/** Replays events to a service. */
 @Command(
         name = "replay",
         description =
-                "Tell the queue of a service again what was said, from the journal or from a file. It is marked as history: nobody"
+                "Replay events to the queue of a service, from the journal or from a file. It is marked as history: nobody"
                         + " is charged or mailed because of it, and only a service that learns from history is changed by it.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:all was told and taken, or could be, with --dry-run",
+            "0:all was replayed and taken, or could be, with --dry-run",
             "1:refused because it would do harm, or given up",
             "2:not asked for in a way that it understands"
         })
@@ -54,11 +54,11 @@ public final class ReplayCommand extends WritingCommand {
         @Option(
                 names = "--from",
                 paramLabel = "TIME",
-                description = "From the journal, what was said since then, for example 2026-11-21T18:00:00Z.")
+                description = "From the journal, what was published since then, for example 2026-11-21T18:00:00Z.")
         private Instant from;
     }
 
-    @Option(names = "--to", paramLabel = "TIME", description = "What was said until then (default: now).")
+    @Option(names = "--to", paramLabel = "TIME", description = "What was published until then (default: now).")
     private Instant to;
 
     @Option(
@@ -66,16 +66,23 @@ public final class ReplayCommand extends WritingCommand {
             split = "\\s*,\\s*",
             splitSynopsisLabel = ",",
             paramLabel = "TYPE",
-            description = "Only events of these types (default: all that the service hears).")
+            description = "Only events of these types (default: all that the service consumes).")
     private Set<String> types = Set.of();
 
-    @Option(names = "--order", converter = OrderIds.class, paramLabel = "ID", description = "Only what belongs to this order.")
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            description = "Only what belongs to this order.")
     private UUID order;
 
-    @Option(names = "--to-queue", paramLabel = "QUEUE", description = "Whom to tell, for example order-service.events.")
+    @Option(
+            names = "--to-queue",
+            paramLabel = "QUEUE",
+            description = "Where to replay to, for example order-service.events.")
     private String queue;
 
-    @Option(names = "--dry-run", description = "Tell what would be told, and whether it would be refused.")
+    @Option(names = "--dry-run", description = "Show what would be replayed, and whether it would be refused.")
     private boolean dryRun;
 
     @Option(
@@ -84,13 +91,13 @@ public final class ReplayCommand extends WritingCommand {
                     "It never reached the queue: have what was not handled yet handled in full, effects included.")
     private boolean missed;
 
-    @Option(names = "--force", description = "Although it may do harm: that is said to be known better.")
+    @Option(names = "--force", description = "Replay although it may do harm.")
     private boolean force;
 
     @Override
     public Integer call() throws IOException, TimeoutException, InterruptedException {
         if (queue == null && !dryRun) {
-            throw new ParameterException(spec.commandLine(), "say whom to tell: --to-queue QUEUE, or --dry-run");
+            throw new ParameterException(spec.commandLine(), "say where to: --to-queue QUEUE, or --dry-run");
         }
         Running running = Running.partlyIn(Home.here());
         ConnectionFactory administrator = running.administrator();
@@ -114,7 +121,7 @@ public final class ReplayCommand extends WritingCommand {
                 : Set.copyOf(replay.harm(survey, SystemTopology.personal(), force));
         harm.forEach(reason -> out.println(reason.getMessage()));
         if (dryRun || !harm.isEmpty()) {
-            out.printf("%s of %s read would be told, none was%n", survey.wanted(), survey.read());
+            out.printf("%s of %s read would be replayed, none was%n", survey.wanted(), survey.read());
             return harm.isEmpty() ? 0 : 1;
         }
         if (!target.canLearn()) {
@@ -128,7 +135,7 @@ public final class ReplayCommand extends WritingCommand {
         outcome.requireAll(survey);
         out.printf(
                 Locale.ROOT,
-                "run %s: told %s of %s read to %s in %.1f s, %.0f/s%n",
+                "run %s: replayed %s of %s read to %s in %.1f s, %.0f/s%n",
                 outcome.run(),
                 outcome.told(),
                 survey.read(),
@@ -147,6 +154,6 @@ public final class ReplayCommand extends WritingCommand {
 
     private static void tell(Survey survey, PrintWriter out) {
         survey.heard().forEach((type, count) -> out.printf("%8s  %s%n", count, type));
-        survey.notHeard().forEach((type, count) -> out.printf("%8s  %s (not heard there, left out)%n", count, type));
+        survey.notHeard().forEach((type, count) -> out.printf("%8s  %s (not consumed there, left out)%n", count, type));
     }
 }

@@ -40,7 +40,7 @@ final class Harm {
         if (!unheard.isEmpty()) {
             harm.add(new LocalException(
                     "NOT_HEARD",
-                    "%s does not hear %s: each of them would become a dead letter. It hears %s"
+                    "%s does not consume %s: each of them would become a dead letter. It consumes %s"
                             .formatted(
                                     queue,
                                     unheard,
@@ -51,7 +51,7 @@ final class Harm {
         if (!personal.isEmpty()) {
             harm.add(new LocalException(
                     "PERSONAL_DATA",
-                    "%s hold names and addresses, which may have been erased or changed since: user-service says them again when they change"
+                    "%s hold names and addresses, which may have been erased or changed since: user-service publishes them again when they change"
                             .formatted(personal)));
         }
         return harm;
@@ -72,14 +72,14 @@ final class Harm {
         if (it.target().canLearn() && oldest != null && oldest.isBefore(forgotten)) {
             harm.add(new LocalException(
                     "OLDER_THAN_INBOX",
-                    "the oldest was said at %s, and an inbox need not remember what was handled before %s: it could be handled twice. Say --from %s, or --force if it was never handled"
+                    "the oldest was published at %s, and an inbox need not remember what was handled before %s: it could be handled twice. Say --from %s, or --force if it was never handled"
                             .formatted(oldest, forgotten, forgotten)));
         }
         it.completeSince()
                 .filter(since -> since.isAfter(it.selection().from()))
                 .ifPresent(since -> harm.add(new LocalException(
                         "JOURNAL_BEGINS_LATER",
-                        "what was said before %s is not kept any more, so what was asked for from %s on would have a gap. Say --from %s, or --force if that is enough"
+                        "what was published before %s is not kept any more, so what was asked for from %s on would have a gap. Say --from %s, or --force if that is enough"
                                 .formatted(since, it.selection().from(), since))));
         return harm;
     }

@@ -132,7 +132,7 @@ public final class Tour {
     private void sendBackDamaged(TourLetters letters) throws IOException {
         guide.begins(
                 5,
-                "Sent back as they are, they fail again",
+                "Redriven as they are, they fail again",
                 "One is sent at first, the canary, and the others only once it was handled.");
         Redriven redriven = letters.sendBack();
         require(redriven.failure().isPresent(), "must fail", redriven);
@@ -152,7 +152,7 @@ public final class Tour {
     }
 
     private void sendBackMended(TourLetters letters) throws IOException {
-        guide.begins(7, "Send them back, one first", "The canary is handled this time, and the others follow.");
+        guide.begins(7, "Redrive them, one first", "The canary is handled this time, and the others follow.");
         Redriven redriven = letters.sendBack();
         require(redriven.isDone(), "must be handled", redriven);
     }
@@ -161,7 +161,7 @@ public final class Tour {
         if (!isSo) {
             throw new LocalException(
                     STUCK,
-                    "the dead letters that are sent back %s, but %s: ./warren dead-letters list tells what is parked"
+                    "the dead letters that are redriven %s, but %s: ./warren dead-letters list tells what is parked"
                             .formatted(expected, redriven.inWords()));
         }
         guide.sees(redriven.inWords());

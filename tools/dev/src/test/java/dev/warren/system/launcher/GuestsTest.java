@@ -73,7 +73,7 @@ class GuestsTest {
 
         assertThatThrownBy(() -> Guests.of(List.of(), List.of(deaf)))
                 .hasMessageStartingWith(
-                        "NOBODY_SAYS: stock in %s wants to hear order.packed.v1, which nobody says. There is item.seen.v1, ",
+                        "NOBODY_SAYS: stock in %s wants to consume order.packed.v1, which nobody publishes. There is item.seen.v1, ",
                         deaf)
                 .hasMessageContaining("order.placed.v2");
     }

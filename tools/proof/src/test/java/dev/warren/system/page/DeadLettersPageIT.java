@@ -61,8 +61,8 @@ class DeadLettersPageIT {
             visit.sees("alarms", "3 dead letters waiting for a decision");
             visit.screenshot("dead-letters", "dead-letters");
 
-            visit.button("Send all back, one first").click();
-            visit.inDialog("Send them back").click();
+            visit.button("Redrive all, one first").click();
+            visit.inDialog("Redrive them").click();
             visit.sees("redrives", "user-service: 0 of 3 handled, 1 sent. Stopped: ");
 
             inspect(lettersThatFailedOnce(visit).first());
@@ -75,8 +75,8 @@ class DeadLettersPageIT {
             visit.inDialog("Save the edit").click();
             assertThat(visit.dialog()).containsText("anonymous edited it");
             visit.screenshot("dead-letter");
-            visit.inDialog("Send back").click();
-            assertThat(visit.dialog()).containsText("was sent back and handled");
+            visit.inDialog("Redrive").click();
+            assertThat(visit.dialog()).containsText("was redriven and handled");
             visit.inDialog("Close").click();
 
             for (int left = 2; left > 0; left--) {
@@ -111,8 +111,8 @@ class DeadLettersPageIT {
     private static void sendBackAndBeUnableToDoAnythingMeanwhile(Visit visit) {
         var held = new ArrayList<Route>();
         visit.page().route("**/redrive", held::add);
-        visit.inDialog("Send back").click();
-        for (String deed : List.of("Send back", "Save the edit", "Discard…")) {
+        visit.inDialog("Redrive").click();
+        for (String deed : List.of("Redrive", "Save the edit", "Discard…")) {
             assertThat(visit.inDialog(deed)).isDisabled();
         }
         assertThat(visit.page().getByLabel("Body")).isDisabled();
@@ -139,11 +139,11 @@ class DeadLettersPageIT {
             visit.sees("tour-seen", "… 0 of 3 damaged messages are dead letters");
             damageAsThePageSays(visit);
             next(visit, "3 of 3 damaged messages are dead letters at user-service");
-            visit.button("Send them back").click();
+            visit.button("Redrive them").click();
             next(visit, "1 of 3 sent, 0 handled: dead letter");
             visit.button("Bring the provider back and mend the messages").click();
             next(visit, "No message is damaged any more");
-            visit.button("Send them back").click();
+            visit.button("Redrive them").click();
             next(visit, "3 of 3 handled");
             assertThat(visit.section("tour-seen").locator("[data-holds=true]")).hasCount(5);
             visit.sees("tour-seen", "✓ Credit: 37.50 EUR reserved + 962.50 EUR available = 1000.00 EUR, the limit");
