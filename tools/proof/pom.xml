@@ -124,7 +124,7 @@
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The README's fifth service is run by a test. -->
+                        <!-- The manual's fifth service is run by a test. -->
                         <id>default-testCompile</id>
                         <configuration>
                             <annotationProcessorPaths>

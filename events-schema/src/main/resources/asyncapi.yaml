@@ -493,7 +493,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.placed.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -504,7 +504,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.placed.v2"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -515,7 +515,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.payment-requested.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -526,7 +526,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.confirmed.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -537,7 +537,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.cancelled.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -548,7 +548,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.action-required.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -557,7 +557,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.captured.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -566,7 +566,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.declined.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -575,7 +575,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.dispute-closed.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -584,7 +584,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.disputed.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -593,7 +593,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.refund-failed.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -602,7 +602,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.refund-succeeded.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -611,7 +611,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.refunded.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -620,7 +620,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.settling.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -629,7 +629,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.credit-refused.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -638,7 +638,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.credit-released.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -647,7 +647,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.credit-reserved.v1"
-    summary: "order-service hears it, on the queue order-service.events."
+    summary: "order-service consumes it, on the queue order-service.events."
     bindings:
       amqp:
         ack: true
@@ -656,7 +656,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -667,7 +667,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: "order-service hears it, on the queue registry.order-service.<uuid>."
+    summary: "order-service consumes it, on the queue registry.order-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -676,7 +676,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: order-service says it.
+    summary: order-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -687,7 +687,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: "order-service hears it, on the queue registry.order-service.<uuid>."
+    summary: "order-service consumes it, on the queue registry.order-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -696,7 +696,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.registered.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -707,7 +707,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.updated.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -718,7 +718,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.credit-limit-changed.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -729,7 +729,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.erased.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -740,7 +740,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.credit-reserved.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -751,7 +751,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.credit-released.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -762,7 +762,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.credit-refused.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -773,7 +773,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.cancelled.v1"
-    summary: "user-service hears it, on the queue user-service.events."
+    summary: "user-service consumes it, on the queue user-service.events."
     bindings:
       amqp:
         ack: true
@@ -782,7 +782,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.placed.v1"
-    summary: "user-service hears it, on the queue user-service.events."
+    summary: "user-service consumes it, on the queue user-service.events."
     bindings:
       amqp:
         ack: true
@@ -791,7 +791,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.placed.v2"
-    summary: "user-service hears it, on the queue user-service.events."
+    summary: "user-service consumes it, on the queue user-service.events."
     bindings:
       amqp:
         ack: true
@@ -800,7 +800,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -811,7 +811,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: "user-service hears it, on the queue registry.user-service.<uuid>."
+    summary: "user-service consumes it, on the queue registry.user-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -820,7 +820,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: user-service says it.
+    summary: user-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -831,7 +831,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: "user-service hears it, on the queue registry.user-service.<uuid>."
+    summary: "user-service consumes it, on the queue registry.user-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -840,7 +840,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.captured.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -851,7 +851,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.declined.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -862,7 +862,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.refunded.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -873,7 +873,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.action-required.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -884,7 +884,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.settling.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -895,7 +895,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.refund-succeeded.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -906,7 +906,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.refund-failed.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -917,7 +917,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.disputed.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -928,7 +928,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/payment.dispute-closed.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -939,7 +939,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.cancelled.v1"
-    summary: "payment-service hears it, on the queue payment-service.events."
+    summary: "payment-service consumes it, on the queue payment-service.events."
     bindings:
       amqp:
         ack: true
@@ -948,7 +948,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.payment-requested.v1"
-    summary: "payment-service hears it, on the queue payment-service.events."
+    summary: "payment-service consumes it, on the queue payment-service.events."
     bindings:
       amqp:
         ack: true
@@ -957,7 +957,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -968,7 +968,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: "payment-service hears it, on the queue registry.payment-service.<uuid>."
+    summary: "payment-service consumes it, on the queue registry.payment-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -977,7 +977,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: payment-service says it.
+    summary: payment-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -988,7 +988,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: "payment-service hears it, on the queue registry.payment-service.<uuid>."
+    summary: "payment-service consumes it, on the queue registry.payment-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -997,7 +997,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/notification.sent.v1"
-    summary: notification-service says it.
+    summary: notification-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -1008,7 +1008,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/notification.failed.v1"
-    summary: notification-service says it.
+    summary: notification-service publishes it.
     bindings:
       amqp:
         deliveryMode: 2
@@ -1019,7 +1019,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.cancelled.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1028,7 +1028,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.confirmed.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1037,7 +1037,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.refund-failed.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1046,7 +1046,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.refund-succeeded.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1055,7 +1055,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.settling.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1064,7 +1064,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.erased.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1073,7 +1073,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.registered.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1082,7 +1082,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.updated.v1"
-    summary: "notification-service hears it, on the queue notification-service.events."
+    summary: "notification-service consumes it, on the queue notification-service.events."
     bindings:
       amqp:
         ack: true
@@ -1091,7 +1091,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: notification-service says it.
+    summary: notification-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -1102,7 +1102,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.heartbeat.v1"
-    summary: "notification-service hears it, on the queue registry.notification-service.<uuid>."
+    summary: "notification-service consumes it, on the queue registry.notification-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -1111,7 +1111,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: notification-service says it.
+    summary: notification-service publishes it.
     bindings:
       amqp:
         deliveryMode: 1
@@ -1122,7 +1122,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/registry.left.v1"
-    summary: "notification-service hears it, on the queue registry.notification-service.<uuid>."
+    summary: "notification-service consumes it, on the queue registry.notification-service.<uuid>."
     bindings:
       amqp:
         ack: true
@@ -1299,7 +1299,7 @@ components:
     order.placed.v1:
       name: order.placed.v1
       title: Order placed
-      summary: "An order was accepted. An older version of order.placed.v2, said by configuration only."
+      summary: "An order was accepted. An older version of order.placed.v2, published by configuration only."
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"

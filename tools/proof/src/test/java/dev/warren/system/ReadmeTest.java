@@ -16,7 +16,7 @@ class ReadmeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "README.md, tools/proof/src/test/java/dev/warren/examples/points/PointsService.java",
+        "docs/new-service.md, tools/proof/src/test/java/dev/warren/examples/points/PointsService.java",
         "docs/library.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
         "docs/sagas.md, warren-simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.joda.money.Money;
 
-/** The README's fifth service. */
+/** The manual's fifth service. */
 // manual:begin
 @Factory
 public class PointsService {

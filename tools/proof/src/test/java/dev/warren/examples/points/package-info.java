@@ -1,2 +1,2 @@
-/** The README's example of a further service. */
+/** The manual's example of a further service. */
 package dev.warren.examples.points;
