@@ -16,7 +16,9 @@ import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
+import dev.warren.payments.provider.simulated.SimulatedProvider;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,13 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
     @Override
     public String dependency() {
         return "payment-provider";
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return provider instanceof SimulatedProvider it && it.switches().outage()
+                ? Optional.of("it is switched off")
+                : Optional.empty();
     }
 
     @Override

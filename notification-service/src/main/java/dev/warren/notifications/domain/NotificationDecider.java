@@ -46,9 +46,9 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
             case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);
             default ->
-                throw new IllegalArgumentException("notification-service does not hear "
+                throw new IllegalArgumentException("notification-service does not consume "
                         + event.getClass().getSimpleName()
-                        + ": it hears of users, of the ends of orders, of debits and of refunds");
+                        + ": it consumes news of users, of the ends of orders, of debits and of refunds");
         };
     }
 

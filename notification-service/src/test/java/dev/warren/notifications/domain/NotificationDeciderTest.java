@@ -189,7 +189,7 @@ class NotificationDeciderTest {
         assertThat(decider.hear(
                         new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, CancellationReason.PAYMENT_DECLINED), 3))
                 .isEqualTo(CANCELLED);
-        assertThatThrownBy(() -> decider.hear("something else", 1)).hasMessageContaining("does not hear String");
+        assertThatThrownBy(() -> decider.hear("something else", 1)).hasMessageContaining("does not consume String");
     }
 
     @Test

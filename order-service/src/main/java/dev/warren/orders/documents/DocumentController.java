@@ -69,17 +69,19 @@ final class DocumentController {
                 return HttpResponse.ok(document.json()).contentType(MediaType.APPLICATION_JSON_TYPE);
             }
         }
-        return HttpResponse.ok(document.yaml()).contentType(YAML);
+        return HttpResponse.ok(document.yaml())
+                .contentType(YAML)
+                .header("Content-Disposition", "inline; filename=" + document.file());
     }
 
     /** A document from the class path, in both forms in which it is asked for. Immutable. */
-    private record Document(String yaml, String json) {
+    private record Document(String file, String yaml, String json) {
 
         static Document read(String resource) {
             String yaml = text(resource);
             try {
                 Object content = new Yaml(new LoaderOptions()).load(yaml);
-                return new Document(yaml, new ObjectMapper().writeValueAsString(content));
+                return new Document(resource.substring(1), yaml, new ObjectMapper().writeValueAsString(content));
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException(resource + " cannot be said in JSON", e);
             }

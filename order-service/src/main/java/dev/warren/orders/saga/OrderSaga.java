@@ -248,8 +248,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
             case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
             default ->
-                throw new IllegalArgumentException("order-service does not hear "
-                        + event.getClass().getSimpleName() + ": it hears answers about credit and payment");
+                throw new IllegalArgumentException("order-service does not consume "
+                        + event.getClass().getSimpleName() + ": it consumes answers about credit and payment");
         };
     }
 

@@ -63,8 +63,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()));
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
-                throw new IllegalArgumentException("payment-service does not hear "
-                        + event.getClass().getSimpleName() + ": it hears PaymentRequested and OrderCancelled");
+                throw new IllegalArgumentException("payment-service does not consume "
+                        + event.getClass().getSimpleName() + ": it consumes PaymentRequested and OrderCancelled");
         };
     }
 

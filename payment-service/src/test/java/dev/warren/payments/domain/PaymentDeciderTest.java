@@ -211,8 +211,8 @@ class PaymentDeciderTest {
         assertThat(decider.hear(new OrderEvent.OrderCancelled(ORDER, USER, TOTAL, CancellationReason.BY_CUSTOMER), 3))
                 .isEqualTo(CANCELLED);
         assertThatThrownBy(() -> decider.hear(new OrderEvent.OrderConfirmed(ORDER, USER, TOTAL), 3))
-                .hasMessage("payment-service does not hear OrderConfirmed:"
-                        + " it hears PaymentRequested and OrderCancelled");
+                .hasMessage("payment-service does not consume OrderConfirmed:"
+                        + " it consumes PaymentRequested and OrderCancelled");
     }
 
     @Test

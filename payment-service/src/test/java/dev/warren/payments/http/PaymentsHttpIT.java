@@ -110,6 +110,7 @@ class PaymentsHttpIT {
     void an_operator_switches_the_simulated_provider_to_worse_and_back() {
         var worse = "{\"declineRate\":0.5,\"failureRate\":0.25,\"latency\":\"2s\",\"outage\":true}";
         client.send("PUT", "/simulated-provider", worse).json(200);
+        assertThat(client.get("/health").text()).contains("it is switched off");
         assertThat(client.get("/simulated-provider").json(200))
                 .hasToString("{\"declineRate\":0.5,\"failureRate\":0.25,\"latency\":\"2000ms\",\"outage\":true}");
         client.send("PUT", "/simulated-provider", "{}").json(200);

@@ -31,8 +31,8 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
             case OrderEvent.OrderPlaced it -> new OrderPlaced(it.orderId(), it.userId(), it.total());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
-                throw new IllegalArgumentException("user-service does not hear "
-                        + event.getClass().getSimpleName() + ": it hears OrderPlaced and OrderCancelled");
+                throw new IllegalArgumentException("user-service does not consume "
+                        + event.getClass().getSimpleName() + ": it consumes OrderPlaced and OrderCancelled");
         };
     }
 

@@ -184,7 +184,7 @@ class CreditDeciderTest {
     @Test
     void other_events_are_not_heard() {
         assertThatThrownBy(() -> decider.hear(new OrderEvent.OrderConfirmed(ORDER, USER, TOTAL), 3))
-                .hasMessageContaining("does not hear OrderConfirmed");
+                .hasMessageContaining("does not consume OrderConfirmed");
     }
 
     @Test

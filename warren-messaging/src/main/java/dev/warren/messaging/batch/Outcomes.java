@@ -136,7 +136,7 @@ final class Outcomes<I, S> {
                 mention("event_type", it.properties().getType());
             });
             if (outcome.failure() == null) {
-                log.info("{} handled, said {}", arrival.name(), outcome.saidTypes());
+                log.info("{} handled, published {}", arrival.name(), outcome.saidTypes());
             } else {
                 String again = "failed for the %s. time and is tried again";
                 String fate = fate(outcome.copy(), again);

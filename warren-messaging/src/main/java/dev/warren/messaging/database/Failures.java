@@ -86,7 +86,7 @@ public enum Failures {
         }
         return UntrustedPeerException.of("the database", e)
                 .map(Throwable::getMessage)
-                .orElseGet(() -> e instanceof SQLException ? e.getMessage() : inWords(e));
+                .orElseGet(() -> e instanceof SQLException ? e.getMessage() : e.toString());
     }
 
     /** Any failure for people, without the name of a class; never empty. */

@@ -83,8 +83,11 @@ class FailuresTest {
 
     @Test
     void a_reason_is_never_empty() {
-        assertThat(Failures.reason(new NullPointerException())).isEqualTo("null pointer");
-        assertThat(Failures.reason(new RuntimeException(new IllegalStateException("no tea"))))
+        assertThat(Failures.reason(new NullPointerException()))
+                .as("people filter dead letters by it")
+                .contains("NullPointerException");
+        assertThat(Failures.inWords(new NullPointerException())).isEqualTo("null pointer");
+        assertThat(Failures.inWords(new RuntimeException(new IllegalStateException("no tea"))))
                 .isEqualTo("no tea");
         assertThat(Failures.reason(new SQLException("timed out"))).isEqualTo("timed out");
     }

@@ -68,6 +68,8 @@ class ContractIT {
                         .at("/openapi")
                         .asText())
                 .isEqualTo("3.1.0");
+        assertThat(get("/asyncapi", "*/*").headers().firstValue("Content-Disposition"))
+                .hasValue("inline; filename=asyncapi.yaml");
         assertThat(get("/openapi", "text/csv").statusCode()).isEqualTo(406);
     }
 
