@@ -7,10 +7,12 @@ import static dev.warren.notifications.mail.ScriptedMailServer.HANGS_UP;
 import static dev.warren.notifications.mail.ScriptedMailServer.SAYS_NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;
 import dev.warren.notifications.domain.SendMail;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -98,14 +100,16 @@ class SmtpMailerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"GREETING", "EHLO", "MAIL", "RCPT", "DATA", "."})
-    void a_server_that_hangs_up_or_falls_silent_gives_no_answer(String command) {
+    void a_server_that_hangs_up_or_falls_silent_gives_no_answer(String command) throws InterruptedException {
+        var impatient = TestMailer.sendingTo(TestMailer.impatient(server.port()));
         for (String trouble : new String[] {HANGS_UP, SAYS_NOTHING}) {
             server.answers(command, trouble);
-            assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.unknown());
+            assertThat(impatient.perform(MAIL)).isEqualTo(MAIL.unknown());
         }
 
         server.answersKindly();
-        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.accepted());
+        await().atMost(Duration.ofSeconds(30)).until(() -> impatient.perform(MAIL), MAIL.accepted()::equals);
+        impatient.stop();
     }
 
     @Test
@@ -229,7 +233,7 @@ class SmtpMailerIT {
     void a_mail_that_waited_long_is_sent_only_by_whoever_still_has_the_right(long seconds, boolean isSent)
             throws InterruptedException {
         var clock = Clock.fixed(START.plusSeconds(seconds), ZoneOffset.UTC);
-        var other = TestMailer.sendingTo(TestMailer.impatient(server.port()), (mails, now) -> 0, clock);
+        var other = TestMailer.sendingTo(TestMailer.patient(server.port()), (mails, now) -> 0, clock);
         assertThat(other.perform(MAIL)).isEqualTo(isSent ? MAIL.accepted() : MAIL.leftAlone());
         assertThat(server.commands().contains("DATA")).isEqualTo(isSent);
         other.stop();

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/** A mailer for a server of a test: impatient, and at a time that stands still. */
+/** A mailer for a server of a test, at a time that stands still. */
 final class TestMailer {
 
     static final int CONNECTIONS = 3;
@@ -27,11 +27,11 @@ final class TestMailer {
     private TestMailer() {}
 
     static SmtpMailer sendingTo(int port) {
-        return sendingTo(LOOPBACK, port, Tls.NONE);
+        return sendingTo(patient(port));
     }
 
     static SmtpMailer sendingTo(String host, int port, Tls tls) {
-        return sendingTo(smtp(host, port, tls, IMPATIENCE));
+        return sendingTo(smtp(host, port, tls, IMPATIENCE.multipliedBy(10)));
     }
 
     static SmtpMailer sendingTo(SmtpSettings smtp) {
@@ -42,6 +42,11 @@ final class TestMailer {
         return new SmtpMailer(settings(FROM, smtp), rights, clock);
     }
 
+    static SmtpSettings patient(int port) {
+        return smtp(LOOPBACK, port, Tls.NONE, Duration.ofSeconds(30));
+    }
+
+    /** Only for silence: on a busy machine a kind server may take as long. */
     static SmtpSettings impatient(int port) {
         return smtp(LOOPBACK, port, Tls.NONE, IMPATIENCE);
     }
