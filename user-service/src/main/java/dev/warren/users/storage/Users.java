@@ -23,7 +23,10 @@ public final class Users {
 
     private static final String ADDRESS = "lower(email) collate \"C\" between lower(?) and lower(?)";
     private static final String LAST_LETTER = Character.toString(Character.MAX_CODE_POINT);
-    private static final String PLAIN = "lower(regexp_replace(normalize(%s, NFKD), '[\\u0300-\\u036f]', '', 'g'))";
+    /** As the index accounts_by_name has it. */
+    private static final String PLAIN = "lower(case when length('é') = octet_length('é') then %1$s"
+            + " else regexp_replace(normalize(%1$s, NFKD), '[\\u0300-\\u036f]', '', 'g') end)";
+
     private static final String NAME = "to_tsvector('simple', %s) @@ to_tsquery('simple', %s)"
             .formatted(PLAIN.formatted("name"), PLAIN.formatted("?"));
     static final UUID ABOVE_ALL = new UUID(-1, -1);
@@ -60,7 +63,7 @@ public final class Users {
                 .filter(it -> !it.isEmpty())
                 .map(Users::spellings)
                 .collect(Collectors.joining(" & "));
-        return ids(ADDRESS + " or " + NAME, limit, text, text + LAST_LETTER, words);
+        return ids(ADDRESS + " or " + NAME, limit, text, text + LAST_LETTER, words, words);
     }
 
     /** A database of the locale C knows the cases of Latin letters only. */
