@@ -79,4 +79,13 @@ class RequestTypesTest {
                 .doesNotContain("Ada")
                 .doesNotContain("@");
     }
+
+    @Test
+    void a_search_is_at_most_as_long_as_an_address_and_never_shows_what_was_typed() {
+        assertThat(new Search("ada@" + "x".repeat(250)).toString()).doesNotContain("ada@");
+        assertThatThrownBy(() -> new Search("ada@" + "x".repeat(251)))
+                .hasMessageContaining("255")
+                .hasMessageNotContaining("ada@");
+        assertThatThrownBy(() -> new Search("")).isInstanceOf(InvalidFieldException.class);
+    }
 }
