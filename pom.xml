@@ -33,6 +33,7 @@
         <module>messaging</module>
         <module>warren-spring-boot</module>
         <module>warren-micronaut</module>
+        <module>extras</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
         <module>order-service</module>
         <module>user-service</module>

@@ -16,7 +16,11 @@ public final class Sources {
 
     /** Those that run for users; tests are not among them. */
     public static List<Path> ofProduct() throws IOException {
-        try (Stream<Path> modules = Stream.concat(Files.list(PROJECT), Files.list(PROJECT.resolve("tools")))) {
+        try (Stream<Path> modules = Stream.of(
+                        Files.list(PROJECT),
+                        Files.list(PROJECT.resolve("extras")),
+                        Files.list(PROJECT.resolve("tools")))
+                .flatMap(folders -> folders)) {
             return modules.map(module -> module.resolve("src/main/java"))
                     .filter(Files::isDirectory)
                     .flatMap(Sources::javaFiles)
