@@ -13,7 +13,6 @@ import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestMessages.Received;
-import dev.warren.messaging.requests.RequestMessages.Refusal;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -127,7 +126,7 @@ public final class Answering implements AutoCloseable {
             properties = RequestMessages.answer(question, format);
         } catch (Exception | Error e) {
             var why = e instanceof RequestException known && known.reason().isAnswered() ? known : failed(question, e);
-            answer = formats.write(Format.JSON, new Refusal(why.reason().name(), why.detail()));
+            answer = formats.write(Format.JSON, why.problem());
             properties = RequestMessages.refusal(question, why.reason());
         }
         send(question.replyTo(), properties, answer);

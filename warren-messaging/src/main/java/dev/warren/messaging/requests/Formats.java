@@ -23,7 +23,7 @@ public final class Formats {
             StreamReadConstraints.builder().maxNestingDepth(32).build();
 
     /** A body that is not what its type says. The message follows the words for what it is of. */
-    static final class UnreadableBodyException extends Exception {
+    public static final class UnreadableBodyException extends Exception {
 
         UnreadableBodyException(String message) {
             super(message);
@@ -53,7 +53,7 @@ public final class Formats {
         return mapper;
     }
 
-    byte[] write(Format format, Object value) {
+    public byte[] write(Format format, Object value) {
         try {
             return mapper(format).writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
@@ -62,7 +62,7 @@ public final class Formats {
     }
 
     /** @throws UnreadableBodyException with a text that quotes nothing of the body and names no class */
-    <T> T read(Format format, byte[] body, Class<T> type) throws UnreadableBodyException {
+    public <T> T read(Format format, byte[] body, Class<T> type) throws UnreadableBodyException {
         try {
             T value = mapper(format).readValue(body, type);
             if (value == null) {
