@@ -34,6 +34,10 @@
         <module>warren-spring-boot</module>
         <module>warren-micronaut</module>
         <module>extras</module>
+        <module>extras/streams</module>
+        <module>extras/websocket</module>
+        <module>extras/kubernetes</module>
+        <module>extras/registry</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
         <module>order-service</module>
         <module>user-service</module>
@@ -324,6 +328,26 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-micronaut</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-registry</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-kubernetes</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-websocket</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-streams</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

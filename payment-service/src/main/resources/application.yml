@@ -1,3 +1,7 @@
+info:
+  openapi: /openapi
+  asyncapi: /asyncapi
+
 micronaut:
   application:
     name: payment-service

@@ -37,7 +37,7 @@ export function mount(section, { api, onSecond, alarm }) {
     for (const [id, instance] of seen) {
       if (!live.has(id)) {
         instance.goneAt ??= now;
-        if (now - instance.goneAt > REMEMBERED && hasOther(instance)) {
+        if (now - instance.goneAt > REMEMBERED && (instance.foreign || hasOther(instance))) {
           seen.delete(id);
         }
       }
@@ -53,7 +53,7 @@ export function mount(section, { api, onSecond, alarm }) {
 
   function missing() {
     const live = names(isLive);
-    return names(() => true)
+    return names((it) => !it.foreign)
       .filter((name) => !live.includes(name))
       .map((name) => `${name} is down. Nothing is lost: its messages wait in its queue.`)
       .join(" ");
@@ -92,6 +92,10 @@ export function mount(section, { api, onSecond, alarm }) {
 
   /** Each by its id: by the name of its service, one that is well would answer for one that is not. */
   async function askHealth(instance) {
+    if (instance.foreign) {
+      instance.says = instance.ready ? WELL : "not ready";
+      return;
+    }
     instance.says ??= UNKNOWN;
     try {
       instance.says = inWords(await api.get(`/services/${instance.id}/health`));

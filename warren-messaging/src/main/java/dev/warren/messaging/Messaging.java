@@ -19,6 +19,7 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
+import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Answering;
@@ -48,6 +49,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -208,7 +210,15 @@ public final class Messaging implements AutoCloseable {
         runtime = started;
         links.publishing().start();
         links.consuming().start();
-        started.start(this::prepared);
+        var publishes = service.contract().types().stream()
+                .filter(type -> type.startsWith(service.participant().noun() + "."))
+                .toList();
+        Supplier<Profile> profile = () -> Profile.of(service.participant(), publishes, isReady());
+        registry.describe(profile);
+        started.start(() -> {
+            prepared();
+            served(registry).describe(profile);
+        });
         registry.start();
         cleaner.start(() -> started.databaseTrouble() == null && clock.isShared());
         return started.commands();

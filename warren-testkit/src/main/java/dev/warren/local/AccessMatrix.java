@@ -170,6 +170,20 @@ public final class AccessMatrix {
         return this;
     }
 
+    /** An answer without an end for operators only. */
+    public AccessMatrix operatorsStream(String route) {
+        operations.add(new Operation(route, "", "", false, true, it -> {
+            expect(403, it, ABSENT, "a customer", owner());
+            expect(200, it, ABSENT, "an operator", TestTokens.operator());
+        }));
+        return this;
+    }
+
+    /** A WebSocket for everybody with a token, asked without the upgrade. */
+    public AccessMatrix socket(String route) {
+        return add(route, "", it -> allowed(it, "a customer", owner()));
+    }
+
     /**
      * Asks everything.
      *
@@ -193,16 +207,24 @@ public final class AccessMatrix {
             } else {
                 expect(403, operation, owners.thing(), "support", TestTokens.support());
             }
-            expect(
-                    operation.route().equals("GET /events") ? 200 : 403,
+            narrowly(operation, "GET /events.*", "a listener", TestTokens.listener());
+            narrowly(
                     operation,
-                    owners.thing(),
-                    "a listener",
-                    TestTokens.listener());
+                    "GET /(services|registry).*",
+                    "a registrant of another service",
+                    TestTokens.registrant());
             operation.check().accept(operation);
         }
         hurried();
         return violations;
+    }
+
+    private void narrowly(Operation it, String routes, String who, String token) {
+        if (it.route().matches(routes)) {
+            allowed(it, who, token);
+        } else {
+            expect(403, it, owners.thing(), who, token);
+        }
     }
 
     /** Somebody of whom nothing else is asked here. */

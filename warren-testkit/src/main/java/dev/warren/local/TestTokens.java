@@ -45,6 +45,11 @@ public final class TestTokens {
         return signed(HS256, SECRET, claims("warren", "warren", "points-team", "warren-listener", 600));
     }
 
+    /** Of the service {@code stock}. */
+    public static String registrant() {
+        return signed(HS256, SECRET, claims("warren", "warren", "stock", "warren-registrant", 600));
+    }
+
     /** By what is wrong with them: of an operator, so that whoever lets one in lets it do anything. */
     static Map<String, String> bad() {
         var bad = new LinkedHashMap<String, String>();

@@ -78,6 +78,11 @@ class AccessIT {
                                     .andSupport()
                                     .stream("GET /events")
                                     .andSupport()
+                                    .socket("GET /events/socket")
+                                    .andSupport()
+                                    .operatorsStream("GET /registry")
+                                    .operators("PUT /registry/{name}", "{\"port\":1}")
+                                    .operators("DELETE /registry/{name}/{id}", "")
                                     .violations(service.routes()))
                     .isEmpty();
         }

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
@@ -104,16 +105,24 @@ final class Beats {
         beatIn(interval - ThreadLocalRandom.current().nextLong(interval / 10 + 1));
     }
 
-    private void say(RegistryEvent event) {
+    /** Publishes for another instance; false if the broker takes nothing. */
+    CompletableFuture<Boolean> relay(RegistryEvent event) {
+        return CompletableFuture.supplyAsync(() -> !link.isBlocked() && say(event), thread)
+                .completeOnTimeout(false, 2, TimeUnit.SECONDS);
+    }
+
+    private boolean say(RegistryEvent event) {
         try {
             publish(event);
             said.increment();
+            return true;
         } catch (IOException | ShutdownSignalException e) {
             log.debug("not announced: {}", e.getMessage());
         } catch (RuntimeException e) {
             // Thrown on, it would end the heartbeats for good.
             log.error("not announced", e);
         }
+        return false;
     }
 
     private void publish(RegistryEvent event) throws IOException {

@@ -19,7 +19,27 @@ public record Instance(
         Instant startedAt,
         List<String> routes,
         Instant lastSeen,
-        State state) {
+        State state,
+        Profile profile) {
+
+    /** One that tells no profile. */
+    public Instance(
+            String service,
+            UUID id,
+            String address,
+            int port,
+            String version,
+            Instant startedAt,
+            List<String> routes,
+            Instant lastSeen,
+            State state) {
+        this(service, id, address, port, version, startedAt, routes, lastSeen, state, Profile.UNTOLD);
+    }
+
+    /** Whether its heartbeats come, and tell that it is ready. */
+    public boolean isHealthy() {
+        return state == State.UP && profile.ready();
+    }
 
     /** Suspect: a heartbeat is missing, but not for long enough to count the instance as gone. */
     public enum State {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,7 @@ public final class Registry implements AutoCloseable {
     private final LongAdder refused = new LongAdder();
     private final InstanceGauges gauges;
     private Instant startedAt = Instant.EPOCH;
+    private volatile Supplier<Profile> profile = () -> Profile.UNTOLD;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
     public Registry(
@@ -96,8 +98,41 @@ public final class Registry implements AutoCloseable {
      * @param routes URI templates of the paths that it answers and not every instance does
      */
     public void announce(String address, int port, String version, List<String> routes) {
-        beats.start(() ->
-                new Heartbeat(id, service, address, port, version, startedAt(), configuration.interval(), routes));
+        announce(address, port, version, routes, Map.of());
+    }
+
+    /** The same with links to its {@linkplain Profile#documents() documents}. */
+    public void announce(String address, int port, String version, List<String> routes, Map<String, String> documents) {
+        beats.start(() -> new Heartbeat(
+                id,
+                service,
+                address,
+                port,
+                version,
+                startedAt(),
+                configuration.interval(),
+                routes,
+                profile.get().with(documents)));
+    }
+
+    /** What heartbeats tell from now on; asked for each time. The next one goes out at once. */
+    public void describe(Supplier<Profile> described) {
+        profile = described;
+        beats.hurry(Duration.ZERO);
+    }
+
+    /**
+     * Publishes for an instance that speaks no AMQP. Never blocks.
+     *
+     * @return true once it is in this view and on its way to the others; false if the broker takes nothing
+     */
+    public CompletableFuture<Boolean> relay(RegistryEvent event) {
+        return beats.relay(event).thenApply(isPublished -> {
+            if (isPublished) {
+                take(event);
+            }
+            return isPublished;
+        });
     }
 
     /** By the clock of now: the first heartbeats may come before this machine's was found to be wrong. */
@@ -167,6 +202,10 @@ public final class Registry implements AutoCloseable {
             return;
         }
         heard.increment();
+        take(event);
+    }
+
+    private void take(RegistryEvent event) {
         Instant now = clock.instant();
         switch (event) {
             case Heartbeat heartbeat -> {

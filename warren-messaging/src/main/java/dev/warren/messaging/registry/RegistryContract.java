@@ -63,6 +63,9 @@ final class RegistryContract {
                 // Instances of the first release do not say what they answer.
                 event.putArray("routes");
             }
+            if (type.equals(HEARTBEAT) && !event.has("profile")) {
+                event.set("profile", JSON.valueToTree(Profile.UNTOLD));
+            }
             return JSON.treeToValue(event, RECORDS.get(type));
         } catch (IOException e) {
             throw new UncheckedIOException("a %s that is none".formatted(type), e);

@@ -33,7 +33,8 @@ public sealed interface RegistryEvent {
             String version,
             Instant startedAt,
             Duration interval,
-            List<String> routes)
+            List<String> routes,
+            Profile profile)
             implements RegistryEvent {
 
         private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
@@ -51,6 +52,19 @@ public sealed interface RegistryEvent {
             Settings.between("number of routes", routes.size(), 0, MOST_ROUTES);
             routes.forEach(route -> Settings.between("length of a route", route.length(), 1, LONGEST_ROUTE));
             routes = List.copyOf(routes);
+        }
+
+        /** Without a profile. */
+        public Heartbeat(
+                UUID instanceId,
+                String service,
+                String address,
+                int port,
+                String version,
+                Instant startedAt,
+                Duration interval,
+                List<String> routes) {
+            this(instanceId, service, address, port, version, startedAt, interval, routes, Profile.UNTOLD);
         }
 
         /** What no URI can hold nobody can call, and whoever tried would fail at all others, too. */

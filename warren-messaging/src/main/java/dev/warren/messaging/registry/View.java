@@ -169,6 +169,7 @@ public final class View {
                 last.startedAt(),
                 last.routes(),
                 life.at(),
-                missed ? State.SUSPECT : State.UP);
+                missed ? State.SUSPECT : State.UP,
+                last.profile());
     }
 }

@@ -5,24 +5,40 @@ import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
 import io.micronaut.context.BeanProvider;
 import jakarta.inject.Singleton;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** From the heartbeats that messaging hears. */
+/** From the heartbeats that messaging consumes, and from every {@link InstanceSource}. */
 @Singleton
 final class HeardInstances implements LiveInstances {
 
     private final BeanProvider<Messaging> messaging;
+    private final List<InstanceSource> sources;
 
-    HeardInstances(BeanProvider<Messaging> messaging) {
+    HeardInstances(BeanProvider<Messaging> messaging, List<InstanceSource> sources) {
+        this.sources = sources;
         this.messaging = messaging;
     }
 
     @Override
     public List<Instance> all() {
-        return messaging
+        List<Instance> heard = messaging
                 .find(null)
                 .flatMap(Messaging::registry)
                 .map(Registry::instances)
                 .orElse(List.of());
+        if (sources.isEmpty()) {
+            return heard;
+        }
+        var byPlace = new HashMap<String, Instance>();
+        Stream.concat(heard.stream(), sources.stream().flatMap(it -> it.instances().stream()))
+                .forEach(it -> byPlace.putIfAbsent(it.address() + " " + it.port(), it));
+        return byPlace.values().stream()
+                .sorted(Comparator.comparing(Instance::service)
+                        .thenComparing(Instance::startedAt)
+                        .thenComparing(Instance::id))
+                .toList();
     }
 }

@@ -14,7 +14,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +66,21 @@ public final class Instances {
      * @return empty if none of them is alive
      */
     public Optional<Instance> next(String service, Predicate<Instance> eligible) {
+        return next(service, eligible, () -> null);
+    }
+
+    /** The same for a caller, who keeps its instance if the strategy is {@code same-caller}. */
+    public Optional<Instance> next(String service, Predicate<Instance> eligible, Supplier<@Nullable String> caller) {
         List<Instance> left = live.all().stream()
                 .filter(instance -> instance.service().equals(service))
                 .filter(eligible)
                 .toList();
-        return balancer.next(left, clock.instant());
+        return balancer.next(left, caller, clock.instant());
+    }
+
+    /** An instance counts as busy with a call until that completes. */
+    public void calling(Instance instance, CompletionStage<?> call) {
+        balancer.calling(instance.id(), call);
     }
 
     /** To be called when an instance answered as one that works. */
@@ -102,7 +115,7 @@ public final class Instances {
     /**
      * How calls are spread over the instances of a service, under {@code warren.gateway.balancing}.
      *
-     * @param strategy {@code round-robin} or {@code random}
+     * @param strategy {@code round-robin}, {@code random}, {@code least-busy} or {@code same-caller}
      * @param ejection how long an instance is spared after its first failure, 10 ms to 1 min; doubled by every further one in a row
      * @param longestEjection how long at most, up to 10 min
      */

@@ -57,6 +57,18 @@ final class Answers {
                                 body.expectedLength());
     }
 
+    /** More than its route lets pass. */
+    static MutableHttpResponse<?> tooMany() {
+        return HttpResponse.status(HttpStatus.TOO_MANY_REQUESTS).header(HttpHeaders.RETRY_AFTER, "1");
+    }
+
+    static ProblemException tooLarge(long most) {
+        return new ProblemException(
+                HttpStatus.REQUEST_ENTITY_TOO_LARGE,
+                Codes.BODY_TOO_LARGE,
+                "the body must be at most %s bytes on this route: send less".formatted(most));
+    }
+
     /** Nobody was asked, or reached. */
     static ProblemException away(String service) {
         return new ProblemException(

@@ -1,7 +1,7 @@
 package dev.warren.edge.gateway;
 
 import dev.warren.edge.discovery.Addresses;
-import dev.warren.edge.gateway.GatewayFilter.Via;
+import dev.warren.edge.gateway.Targets.Target;
 import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.tracing.RequestContext;
 import dev.warren.messaging.events.Traces;
@@ -9,6 +9,7 @@ import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.tracing.Tracing;
 import io.micronaut.http.ByteBodyHttpResponse;
 import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpHeaders;
 import io.micronaut.http.MutableHttpRequest;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /** Calls of single instances. Never blocks; bodies stream both ways. Thread-safe. */
@@ -63,18 +65,36 @@ final class Calls {
     /**
      * Sends a request as it is. Its body stays readable, so that it can be sent again.
      *
-     * @param path what it is called there
      * @param left how long the caller waits, which the instance is told
      * @param patience how long this call may take until its answer begins
      * @return the answer, to be read or closed; otherwise a {@code TimeoutException}, or what the client throws
      */
     CompletableFuture<ByteBodyHttpResponse<?>> send(
-            ServerHttpRequest<?> request, Instance to, String path, Duration left, Duration patience) {
-        var answer = new CompletableFuture<ByteBodyHttpResponse<?>>();
+            ServerHttpRequest<?> request, Instance to, Target target, Duration left, Duration patience) {
         Span span = begin(request, to);
+        Supplier<MutableHttpRequest<?>> copy = () -> copy(request, to, target, left, span);
+        var answer = Tunnel.of(request)
+                .map(it -> it.open(to, copy.get(), patience))
+                .orElseGet(() -> exchange(request, copy, patience));
+        // Beside the answer: what follows from it would tell of failures in another form.
+        answer.whenComplete((response, thrown) -> end(span, response, thrown));
+        return answer;
+    }
+
+    /** Who is to keep an instance: as the caller names itself, or by its token, or by its address. */
+    String caller(HttpRequest<?> request) {
+        HttpHeaders headers = request.getHeaders();
+        return headers.findFirst("X-Warren-Caller")
+                .or(headers::getAuthorization)
+                .orElseGet(() -> proxies.asked(request).address());
+    }
+
+    private CompletableFuture<ByteBodyHttpResponse<?>> exchange(
+            ServerHttpRequest<?> request, Supplier<MutableHttpRequest<?>> copy, Duration patience) {
+        var answer = new CompletableFuture<ByteBodyHttpResponse<?>>();
         // The slower of the two readers is the copy that stays, which waits in memory: no more than max-request-size.
         var body = request.byteBody().split(SplitBackpressureMode.FASTEST);
-        Mono.fromSupplier(() -> copy(request, to, path, left, span))
+        Mono.fromSupplier(copy)
                 .flatMap(sent ->
                         Mono.from(client.exchange(sent, body, null)).doOnNext(begun -> Upstream.note(sent, begun)))
                 .map(ByteBodyHttpResponse.class::cast)
@@ -86,16 +106,14 @@ final class Calls {
                             }
                         },
                         answer::completeExceptionally);
-        // Beside the answer: what follows from it would tell of failures in another form.
-        answer.whenComplete((response, thrown) -> end(span, response, thrown));
         return answer.orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private Span begin(ServerHttpRequest<?> request, Instance to) {
+        String method = request.getMethod() == HttpMethod.CUSTOM ? "HTTP" : request.getMethodName();
         Span span = tracing.begin(
-                SpanKind.CLIENT,
-                "call " + to.service(),
-                RequestContext.spanOf(request).getSpanContext());
+                SpanKind.CLIENT, method, RequestContext.spanOf(request).getSpanContext());
+        span.setAttribute("http.request.method", method.equals("HTTP") ? "_OTHER" : method);
         span.setAttribute("peer.service", to.service());
         span.setAttribute("server.address", to.address());
         span.setAttribute("server.port", to.port());
@@ -121,11 +139,17 @@ final class Calls {
     }
 
     private MutableHttpRequest<?> copy(
-            ServerHttpRequest<?> request, Instance to, String path, Duration left, Span span) {
+            ServerHttpRequest<?> request, Instance to, Target target, Duration left, Span span) {
         MutableHttpRequest<?> copy = HttpRequest.create(
-                request.getMethod(), URI.create(addresses.of(to) + path).toString(), request.getMethodName());
+                request.getMethod(),
+                URI.create(addresses.of(to) + target.path()).toString(),
+                request.getMethodName());
         MutableHttpHeaders headers = copy.getHeaders();
         Headers.pass(request.getHeaders(), headers, SAID_ANEW);
+        if (to.profile().foreign() && target.by().equals(Target.BY_NAME)) {
+            // Operators' tools ask every instance so, and their token opens everything.
+            headers.remove(HttpHeaders.AUTHORIZATION);
+        }
         headers.add(Forwarded.HEADER, Forwarded.of(proxies.asked(request)));
         headers.add(Via.HEADER, Via.hop());
         headers.set(RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request));

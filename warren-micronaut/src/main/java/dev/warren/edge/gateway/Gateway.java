@@ -3,16 +3,12 @@ package dev.warren.edge.gateway;
 import dev.warren.edge.discovery.Instances;
 import dev.warren.edge.gateway.Passage.Outcome;
 import dev.warren.edge.gateway.Targets.Target;
-import dev.warren.messaging.Settings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.ServerHttpRequest;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -38,6 +34,9 @@ final class Gateway {
     CompletionStage<MutableHttpResponse<?>> pass(ServerHttpRequest<?> request, Target target) {
         Timer.Sample begun = Timer.start(meters);
         String service = target.service();
+        if (!target.rule().letsPass()) {
+            return CompletableFuture.completedFuture(Answers.tooMany());
+        }
         if (!breakers.letPass(service)) {
             begun.stop(timer(service, Outcome.UNAVAILABLE));
             return CompletableFuture.failedFuture(Answers.away(service));
@@ -65,22 +64,5 @@ final class Gateway {
                 .description("Calls of another instance, or another call of the same, after one that failed")
                 .tag("service", service)
                 .register(meters);
-    }
-
-    /**
-     * How requests are passed on, under {@code warren.gateway}.
-     *
-     * @param timeout how long a caller waits for an answer to begin, all tries together, 100 ms to 10 min; a caller that says less gets less
-     * @param tryTimeout how long one instance is waited for when another one may be asked instead, 10 ms to the timeout
-     */
-    @ConfigurationProperties("warren.gateway")
-    record GatewaySettings(
-            @Bindable(defaultValue = "10s") Duration timeout,
-            @Bindable(defaultValue = "3s") Duration tryTimeout) {
-
-        GatewaySettings {
-            Settings.between("warren.gateway.timeout", timeout, Duration.ofMillis(100), Duration.ofMinutes(10));
-            Settings.between("warren.gateway.try-timeout", tryTimeout, Duration.ofMillis(10), timeout);
-        }
     }
 }

@@ -2,7 +2,6 @@ package dev.warren.edge.gateway;
 
 import dev.warren.edge.gateway.Targets.Target;
 import io.micronaut.core.order.Ordered;
-import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.ServerHttpRequest;
@@ -11,9 +10,7 @@ import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.filter.ServerFilterPhase;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.Router;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class GatewayFilter implements Ordered {
-
-    /** They are about the way, not about what is at its end. */
-    private static final Set<String> NEVER_PASSED_ON = Set.of("CONNECT", "TRACE");
 
     private final Router router;
     private final Targets targets;
@@ -51,10 +45,9 @@ final class GatewayFilter implements Ordered {
     }
 
     private Optional<Target> target(HttpRequest<?> request) {
-        boolean staysHere = isOwn(request)
-                || NEVER_PASSED_ON.contains(request.getMethodName())
-                || Via.passedOn(request.getHeaders());
-        return staysHere ? Optional.empty() : targets.find(request);
+        return Tunnel.of(request)
+                .map(Tunnel::target)
+                .or(() -> targets.find(request.getMethodName(), request::getUri, request.getHeaders(), isOwn(request)));
     }
 
     /** A path of this service with another method is its own, too: it says what is possible. */
@@ -66,29 +59,5 @@ final class GatewayFilter implements Ordered {
     @Override
     public int getOrder() {
         return ServerFilterPhase.METRICS.after();
-    }
-
-    /**
-     * The mark of a request that was passed on (RFC 9110 §7.6.3). It is not passed on again, so nothing goes in circles. Anybody can set it;
-     * whoever does is told less, not more.
-     */
-    static final class Via {
-
-        static final String HEADER = "Via";
-
-        /** The name under which all gateways of a system appear. */
-        private static final String NAME = "warren";
-
-        private Via() {}
-
-        static boolean passedOn(HttpHeaders headers) {
-            return headers.getAll(HEADER).stream()
-                    .flatMap(value -> Arrays.stream(value.split(",")))
-                    .anyMatch(hop -> hop.strip().matches("\\S+\\s+" + NAME + "(\\s.*)?"));
-        }
-
-        static String hop() {
-            return "1.1 " + NAME;
-        }
     }
 }

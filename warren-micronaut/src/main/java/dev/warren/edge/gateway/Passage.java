@@ -1,8 +1,8 @@
 package dev.warren.edge.gateway;
 
 import dev.warren.edge.discovery.Instances;
-import dev.warren.edge.gateway.Gateway.GatewaySettings;
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.tracing.RequestContext;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.ByteBodyHttpResponse;
@@ -10,10 +10,13 @@ import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.ServerHttpRequest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -22,6 +25,9 @@ import java.util.concurrent.CompletionStage;
 
 /** One request on its way: asks one instance after the other until one answers or the time is over. Never blocks. To be used once. */
 final class Passage {
+
+    /** Tells the caller who has answered, and why that one. */
+    private static final String WAY = "X-Warren-Route";
 
     private final ServerHttpRequest<?> request;
     private final Target target;
@@ -33,6 +39,7 @@ final class Passage {
     private final Set<UUID> tried = new HashSet<>();
     private final CompletableFuture<MutableHttpResponse<?>> answer = new CompletableFuture<>();
     private int tries;
+    private String way = "";
     private boolean sent;
 
     /** Unless something else ends it. */
@@ -44,7 +51,7 @@ final class Passage {
         this.instances = instances;
         this.calls = calls;
         this.settings = settings;
-        this.repeatable = Retrying.isRepeatable(request);
+        this.repeatable = Retrying.isRepeatable(request) && Tunnel.of(request).isEmpty();
         this.deadline = Deadline.in(Deadline.patience(request.getHeaders().get(Deadline.HEADER), settings.timeout()));
     }
 
@@ -65,7 +72,7 @@ final class Passage {
     }
 
     private Optional<Instance> next() {
-        return instances.next(target.service(), this::isLeft);
+        return instances.next(target.service(), this::isLeft, () -> calls.caller(request));
     }
 
     private boolean isLeft(Instance instance) {
@@ -78,8 +85,15 @@ final class Passage {
                 .anyMatch(it -> isLeft(it) && !it.id().equals(instance.id()));
         Duration left = deadline.left();
         Duration patience = Retrying.patience(repeatable, other, tries, settings.tryTimeout(), left);
-        calls.send(request, instance, target.path(), left, patience)
-                .handle((response, thrown) -> {
+        way = "service=%s; instance=%s; by=%s; tries=%s"
+                .formatted(
+                        URLEncoder.encode(target.service(), StandardCharsets.UTF_8), instance.id(), target.by(), tries);
+        Tunnel.of(request)
+                .ifPresent(it ->
+                        it.tell(Map.of(WAY, way, RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request))));
+        var call = calls.send(request, instance, target, left, patience);
+        instances.calling(instance, call);
+        call.handle((response, thrown) -> {
                     heard(instance, patience, response, thrown);
                     return null;
                 })
@@ -128,7 +142,7 @@ final class Passage {
 
     private void succeed(ByteBodyHttpResponse<?> response) {
         outcome = Outcome.ANSWERED;
-        answer.complete(Answers.of(request, response));
+        answer.complete(Answers.of(request, response).header(WAY, way));
     }
 
     private void fail(Outcome how, Throwable thrown) {

@@ -97,7 +97,9 @@ public final class Proxies {
 
     private boolean isEdge(InetAddress address) {
         String text = address.getHostAddress();
-        return instances.all().stream().anyMatch(instance -> instance.address().equals(text));
+        return instances.all().stream()
+                .anyMatch(instance ->
+                        !instance.profile().foreign() && instance.address().equals(text));
     }
 
     /** Tells the framework from which address it was asked; its own way is to believe everybody's headers. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells who sent a request. */
 @Singleton
-final class Callers {
+public final class Callers {
 
     private final boolean secured;
 
@@ -28,13 +28,17 @@ final class Callers {
     }
 
     /** @return empty if the service is secured and the request has no token, as open routes allow */
-    Optional<Caller> of(HttpRequest<?> request) {
+    public Optional<Caller> of(HttpRequest<?> request) {
         return secured ? request.getUserPrincipal(Authentication.class).map(Callers::of) : Optional.of(Caller.ANYBODY);
     }
 
     /** {@link TokenVerifier} lets no customer pass whose name is not an id, and nobody without a role. */
     private static Caller of(Authentication token) {
         Instant until = (Instant) token.getAttributes().getOrDefault(TokenVerifier.UNTIL, Instant.MIN);
+        if (token.getRoles().stream().allMatch(Roles.REGISTRANT::equals)) {
+            // The user that nobody is: it owns nothing, and what it asks is counted.
+            return new Caller(token.getName(), Optional.of(new UUID(0, 0)), until);
+        }
         return token.getRoles().contains(Roles.OPERATOR)
                         || token.getRoles().contains(Roles.SUPPORT)
                         || token.getRoles().contains(Roles.LISTENER)

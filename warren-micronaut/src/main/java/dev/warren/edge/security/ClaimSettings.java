@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param operator the role that makes a caller an operator
  * @param support the role that lets a caller read and cancel for everybody
  * @param listener the role that lets a caller without another role read {@code GET /events}
+ * @param registrant the role that lets a caller without another role register instances by HTTP
  */
 @ConfigurationProperties("edge.security.claims")
 record ClaimSettings(
@@ -28,40 +29,33 @@ record ClaimSettings(
         @Bindable(defaultValue = Roles.CUSTOMER) String customer,
         @Bindable(defaultValue = Roles.OPERATOR) String operator,
         @Bindable(defaultValue = Roles.SUPPORT) String support,
-        @Bindable(defaultValue = Roles.LISTENER) String listener) {
+        @Bindable(defaultValue = Roles.LISTENER) String listener,
+        @Bindable(defaultValue = Roles.REGISTRANT) String registrant) {
 
     /** Strings by their definition (RFC 8693, 4.2). Elsewhere a name may have a space in it, and must not become two. */
     private static final Set<String> SEPARATED_BY_SPACES = Set.of("scope", "scp");
 
     ClaimSettings {
-        Map.of(
-                        "roles",
-                        roles,
-                        "user",
-                        user,
-                        "customer",
-                        customer,
-                        "operator",
-                        operator,
-                        "support",
-                        support,
-                        "listener",
-                        listener)
-                .forEach(ClaimSettings::requireName);
-        if (support.equals(customer) || support.equals(operator)) {
-            throw new ConfigurationException(
-                    "SECURITY_CLAIMS: edge.security.claims.support must be a role of its own but was \"%s\""
-                            .formatted(support));
-        }
-        if (List.of(customer, operator, support).contains(listener)) {
-            throw new ConfigurationException(
-                    "SECURITY_CLAIMS: edge.security.claims.listener must be a role of its own but was \"%s\""
-                            .formatted(listener));
-        }
+        requireName("roles", roles);
+        requireName("user", user);
+        requireName("customer", customer);
+        requireName("operator", operator);
+        requireOwn("support", support, customer, operator);
+        requireOwn("listener", listener, customer, operator, support);
+        requireOwn("registrant", registrant, customer, operator, support, listener);
         if (customer.equals(operator)) {
             throw new ConfigurationException(
                     "SECURITY_CLAIMS: edge.security.claims.customer and .operator must be two roles but both were \"%s\""
                             .formatted(customer));
+        }
+    }
+
+    private static void requireOwn(String setting, String role, String... others) {
+        requireName(setting, role);
+        if (List.of(others).contains(role)) {
+            throw new ConfigurationException(
+                    "SECURITY_CLAIMS: edge.security.claims.%s must be a role of its own but was \"%s\""
+                            .formatted(setting, role));
         }
     }
 
@@ -83,8 +77,10 @@ record ClaimSettings(
             // No customer besides: it would do for everybody what customers may do for themselves.
             return List.of(Roles.SUPPORT);
         }
-        if (named.contains(listener) && !named.contains(operator) && !named.contains(customer)) {
-            return List.of(Roles.LISTENER);
+        if (!named.contains(operator) && !named.contains(customer)) {
+            return Stream.of(Roles.LISTENER, Roles.REGISTRANT)
+                    .filter(role -> named.contains(role.equals(Roles.LISTENER) ? listener : registrant))
+                    .toList();
         }
         return Stream.of(Roles.CUSTOMER, Roles.OPERATOR)
                 .filter(role -> named.contains(role.equals(Roles.OPERATOR) ? operator : customer))

@@ -63,7 +63,10 @@ final class ForeignPages extends CorsFilter {
     /** @throws ProblemException 403 {@code FOREIGN_PAGE} instead of true, which would be answered without a word */
     @Override
     protected boolean shouldDenyToPreventDriveByLocalhostAttack(String origin, HttpRequest<?> request) {
-        if (callers.areKnown() || READING.contains(request.getMethod()) || isOwn(origin, request)) {
+        // A browser lets any page read a WebSocket.
+        boolean isUnseen =
+                READING.contains(request.getMethod()) && !request.getHeaders().contains("Sec-WebSocket-Key");
+        if (callers.areKnown() || isUnseen || isOwn(origin, request)) {
             return false;
         }
         throw new ProblemException(

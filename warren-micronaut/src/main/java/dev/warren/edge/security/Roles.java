@@ -15,6 +15,9 @@ public final class Roles {
     /** Reads everybody's events at {@code GET /events}, and nothing else. */
     public static final String LISTENER = "warren-listener";
 
+    /** Registers instances of the one service that its subject names, and sees who is alive. */
+    public static final String REGISTRANT = "warren-registrant";
+
     /** Sees and does everything. */
     public static final String OPERATOR = "operator";
 

@@ -46,6 +46,11 @@ public final class TokenSigner {
         return sign(name, Roles.LISTENER, validFor);
     }
 
+    /** For a service that registers by HTTP under that name. */
+    public String registrant(String service, Duration validFor) {
+        return sign(service, Roles.REGISTRANT, validFor);
+    }
+
     private String sign(String subject, String role, Duration validFor) {
         Instant now = clock.instant();
         var claims = new JWTClaimsSet.Builder()

@@ -3,6 +3,7 @@ package dev.warren.edge.services;
 import dev.warren.messaging.Messaging;
 import io.micronaut.context.BeanProvider;
 import io.micronaut.context.annotation.Value;
+import io.micronaut.context.env.Environment;
 import io.micronaut.context.event.ApplicationEventListener;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.runtime.server.event.ServerStartupEvent;
@@ -10,7 +11,9 @@ import io.micronaut.web.router.Router;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Tells everybody where this instance is reached, as soon as it can be. */
 @Singleton
@@ -19,8 +22,16 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
     private final BeanProvider<Messaging> messaging;
     private final Router router;
     private final String version;
+    private final Map<String, String> documents = new HashMap<>();
 
-    Announcement(BeanProvider<Messaging> messaging, Router router, @Value("${info.version:unknown}") String version) {
+    Announcement(
+            BeanProvider<Messaging> messaging,
+            Router router,
+            @Value("${info.version:unknown}") String version,
+            Environment settings) {
+        List.of("openapi", "asyncapi")
+                .forEach(kind -> settings.getProperty("info." + kind, String.class)
+                        .ifPresent(link -> documents.put(kind, link)));
         this.messaging = messaging;
         this.router = router;
         this.version = version;
@@ -32,8 +43,8 @@ final class Announcement implements ApplicationEventListener<ServerStartupEvent>
         messaging
                 .find(null)
                 .flatMap(Messaging::registry)
-                .ifPresent(
-                        registry -> registry.announce(address(server.getHost()), server.getPort(), version, routes()));
+                .ifPresent(registry ->
+                        registry.announce(address(server.getHost()), server.getPort(), version, routes(), documents));
     }
 
     private List<String> routes() {

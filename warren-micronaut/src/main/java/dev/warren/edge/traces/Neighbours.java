@@ -48,7 +48,8 @@ final class Neighbours {
      */
     CompletableFuture<Trace> complete(Trace own, @Nullable UUID self, @Nullable String authorization) {
         return Flux.fromIterable(instances.all())
-                .filter(instance -> !instance.id().equals(self))
+                .filter(instance ->
+                        !instance.id().equals(self) && !instance.profile().foreign())
                 .flatMap(instance -> ask(instance, own.traceId(), authorization), Integer.MAX_VALUE)
                 .reduce(own, Trace::with)
                 .map(Trace::inOrder)

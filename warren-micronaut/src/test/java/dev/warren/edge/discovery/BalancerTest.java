@@ -10,7 +10,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +29,11 @@ class BalancerTest {
 
     private final Ejections ejections = new Ejections(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
+    private int callers;
+
     private static Instance instance(long id, State state) {
-        return new Instance("carrier", new UUID(0, id), "127.0.0.1", 8080, "0", START, List.of(), START, state);
+        return new Instance(
+                "carrier", new UUID(0, id), "127.0.0.1", 8080 + (int) id, "0", START, List.of(), START, state);
     }
 
     private static Instant after(long millis) {
@@ -37,14 +42,15 @@ class BalancerTest {
 
     private Map<Instance, Long> chosen(Strategy strategy, int times, List<Instance> instances) {
         var balancer = new Balancer(strategy, ejections);
-        return Stream.generate(() -> balancer.next(instances, START).orElseThrow())
+        return Stream.generate(() -> balancer.next(instances, () -> "caller " + callers++, START)
+                        .orElseThrow())
                 .limit(times)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
     @Test
     void nobody_is_chosen_of_none() {
-        assertThat(new Balancer(Strategy.ROUND_ROBIN, ejections).next(List.of(), START))
+        assertThat(new Balancer(Strategy.ROUND_ROBIN, ejections).next(List.of(), () -> null, START))
                 .isEmpty();
     }
 
@@ -102,5 +108,32 @@ class BalancerTest {
         assertThat(ejections.failed(A.id(), START)).isTrue();
         assertThat(ejections.failed(A.id(), after(10))).isFalse();
         assertThat(ejections.isEjected(A.id(), after(1_000))).isFalse();
+    }
+
+    @Test
+    void the_least_busy_is_asked_until_the_others_have_answered() {
+        var balancer = new Balancer(Strategy.LEAST_BUSY, ejections);
+        var slow = new CompletableFuture<String>();
+        Supplier<Instance> next =
+                () -> balancer.next(List.of(A, B), () -> null, START).orElseThrow();
+        balancer.calling(A.id(), slow);
+        assertThat(Stream.generate(next).limit(4)).containsOnly(B);
+
+        slow.cancel(false);
+        assertThat(Stream.generate(next).limit(4)).containsOnly(A, B);
+    }
+
+    @Test
+    void a_caller_keeps_its_instance_at_every_edge_unless_that_one_goes() {
+        for (int i = 0; i < 100; i++) {
+            String caller = "caller " + i;
+            var here = new Balancer(Strategy.SAME_CALLER, ejections)
+                    .next(List.of(A, B, C), () -> caller, START)
+                    .orElseThrow();
+            var there = new Balancer(Strategy.SAME_CALLER, ejections)
+                    .next(List.of(B, A), () -> caller, START)
+                    .orElseThrow();
+            assertThat(here).isIn(there, C);
+        }
     }
 }

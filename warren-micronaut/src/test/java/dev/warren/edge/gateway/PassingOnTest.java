@@ -2,7 +2,6 @@ package dev.warren.edge.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.edge.gateway.GatewayFilter.Via;
 import dev.warren.edge.gateway.Passage.Retrying;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.testing.Announced;

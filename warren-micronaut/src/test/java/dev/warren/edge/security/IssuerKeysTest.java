@@ -43,7 +43,7 @@ class IssuerKeysTest {
     private final IssuerKeys keys = new IssuerKeys(issuer.url(), clock, threads);
     private final TokenVerifier verifier = new TokenVerifier(
             settings,
-            new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER),
+            new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT),
             keys,
             InstantSource.system());
 

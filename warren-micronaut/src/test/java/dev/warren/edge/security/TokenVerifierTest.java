@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TokenVerifierTest {
 
     private static final ClaimSettings USUAL =
-            new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER);
+            new ClaimSettings("roles", "sub", "customer", "operator", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT);
 
     @ParameterizedTest
     @NullSource
@@ -83,7 +83,8 @@ class TokenVerifierTest {
 
     @Test
     void a_customers_user_may_be_named_by_another_claim_than_sub() {
-        var names = new ClaimSettings("roles", "warren.user", "customer", "operator", Roles.SUPPORT, Roles.LISTENER);
+        var names = new ClaimSettings(
+                "roles", "warren.user", "customer", "operator", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT);
         Authentication customer = verify(
                 names,
                 TestTokens.signed(it -> it.subject("auth0|5f7c").claim("warren", Map.of("user", TestTokens.USER))));
@@ -97,16 +98,19 @@ class TokenVerifierTest {
 
     @Test
     void settings_that_would_let_in_anybody_are_refused() {
-        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "customer", " ", Roles.SUPPORT, Roles.LISTENER))
+        assertThatThrownBy(() -> new ClaimSettings(
+                        "roles", "sub", "customer", " ", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("edge.security.claims.operator must be a name but was \" \"");
-        assertThatThrownBy(() -> new ClaimSettings("roles", "sub", "user", "user", Roles.SUPPORT, Roles.LISTENER))
+        assertThatThrownBy(() -> new ClaimSettings(
+                        "roles", "sub", "user", "user", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("both were \"user\"");
     }
 
     private static Iterable<String> roles(String claim, Consumer<JWTClaimsSet.Builder> change) {
-        var names = new ClaimSettings(claim, "sub", "shopper", "warren-staff", Roles.SUPPORT, Roles.LISTENER);
+        var names = new ClaimSettings(
+                claim, "sub", "shopper", "warren-staff", Roles.SUPPORT, Roles.LISTENER, Roles.REGISTRANT);
         return verify(names, TestTokens.signed(change)).getRoles();
     }
 

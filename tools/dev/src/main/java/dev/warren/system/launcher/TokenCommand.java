@@ -34,6 +34,12 @@ public final class TokenCommand extends WritingCommand {
                 description = "For another team, which may only read GET /events.")
         private String listener;
 
+        @Option(
+                names = "--registrant",
+                paramLabel = "NAME",
+                description = "For a service that registers by HTTP under that name.")
+        private String registrant;
+
         @Option(names = "--operator", description = "For an operator.")
         @SuppressWarnings("unused") // only picocli looks at it: whoever is no user is an operator
         private boolean operator;
@@ -73,6 +79,9 @@ public final class TokenCommand extends WritingCommand {
     private String signedBy(TokenSigner signer) {
         if (who.user != null) {
             return signer.customer(who.user, time());
+        }
+        if (who.registrant != null) {
+            return signer.registrant(who.registrant, time());
         }
         if (who.listener != null) {
             return signer.listener(who.listener, time());

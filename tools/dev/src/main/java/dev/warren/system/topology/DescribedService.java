@@ -166,10 +166,11 @@ public record DescribedService(
             @Nullable String noun,
             Set<String> consumes,
             Set<String> publishes,
+            Set<String> answers,
             boolean database,
             @Nullable String run) {
 
-        static final Words NONE = new Words(null, null, Set.of(), Set.of(), false, null);
+        static final Words NONE = new Words(null, null, Set.of(), Set.of(), Set.of(), false, null);
 
         static final String EXAMPLE = """
                 name: points-service
@@ -181,6 +182,7 @@ public record DescribedService(
 
         Words {
             consumes = Objects.requireNonNullElse(consumes, Set.of());
+            answers = Objects.requireNonNullElse(answers, Set.of());
             publishes = Objects.requireNonNullElse(publishes, Set.of());
         }
 
@@ -207,18 +209,22 @@ public record DescribedService(
             String itsNoun = require(file, "noun", noun, NAME, "points");
             Stream.concat(consumes.stream(), publishes.stream())
                     .forEach(type -> require(file, "an event", type, TYPE, "order.confirmed.v1"));
-            publishes.stream()
-                    .filter(type -> !type.startsWith(itsNoun + "."))
-                    .findFirst()
-                    .ifPresent(type -> {
-                        throw bad(
-                                file,
-                                "publishes %s, but what it publishes must begin with its noun, %s"
-                                        .formatted(type, itsNoun));
-                    });
+            answers.forEach(type -> require(file, "a request", type, TYPE, "points.lookup.v1"));
+            requireOwn(file, "publishes", publishes, itsNoun);
+            requireOwn(file, "answers", answers, itsNoun);
             String command = require(file, "run: a command", run, COMMAND, "python3 points.py");
             return new DescribedService(
-                    folder, new Participant(itsName, itsNoun, consumes), publishes, database, command);
+                    folder, new Participant(itsName, itsNoun, consumes, answers), publishes, database, command);
+        }
+
+        private static void requireOwn(Path file, String verb, Set<String> types, String noun) {
+            for (String type : types) {
+                if (!type.startsWith(noun + ".")) {
+                    throw bad(
+                            file,
+                            "%s %s, but what it %s must begin with its noun, %s".formatted(verb, type, verb, noun));
+                }
+            }
         }
 
         private static String require(Path file, String what, @Nullable String value, Pattern pattern, String example) {

@@ -191,6 +191,28 @@ ServicesController.LiveInstance:
   startedAt: "2026-01-31T11:42:10.004Z"
   lastSeen: "2026-01-31T12:00:01.118Z"
   state: UP
+  ready: true
+  foreign: false
+  routes: [/orders, "/orders/{id}"]
+  publishes: [order.placed.v2]
+  consumes: [payment.captured.v1]
+  answers: []
+  documents:
+    openapi: /openapi
+Registration:
+  port: 8084
+  version: 1.0.0
+  ready: true
+  renewSeconds: 5
+  publishes: [stock.reserved.v1]
+  consumes: [order.placed.v2]
+  answers: [stock.count.v1]
+  openapi: /stock/openapi
+  asyncapi: /stock/asyncapi
+Lease:
+  id: 019b2f40-5c3b-7f6e-a1b2-c3d4e5f60719
+  address: 127.0.0.1
+  renewSeconds: 5
 Trace:
   traceId: &trace 4bf92f3577b34da6a3ce929d0e0e4736
   spans:

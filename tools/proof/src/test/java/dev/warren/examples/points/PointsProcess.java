@@ -1,20 +1,12 @@
 package dev.warren.examples.points;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rabbitmq.client.Channel;
-import dev.warren.events.Catalogue;
-import dev.warren.events.EventType;
 import dev.warren.local.Await;
 import dev.warren.local.Ports;
-import dev.warren.local.Secrets;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.Rung;
-import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.load.Edge;
+import dev.warren.system.rig.Guest;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.topology.SystemTopology;
 import io.micronaut.runtime.Micronaut;
 import java.io.File;
 import java.io.IOException;
@@ -23,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -34,7 +25,7 @@ final class PointsProcess implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(2);
 
     private final Rig rig;
-    private final String password = Secrets.newPassword();
+    private final Guest guest;
     private final TestDatabase database = TestDatabase.fresh();
     private final int port = Ports.anyFree();
     private final Process process;
@@ -45,7 +36,7 @@ final class PointsProcess implements AutoCloseable {
 
     PointsProcess(Rig rig) throws IOException {
         this.rig = rig;
-        rig.broker().admin().importDefinitions(definitions());
+        guest = Guest.on(rig, POINTS);
         Path log = Files.createDirectories(Path.of("target", "points")).resolve("points-service.log");
         var builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -70,17 +61,6 @@ final class PointsProcess implements AutoCloseable {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** What the catalogue would add to the broker's definitions. */
-    private String definitions() throws IOException {
-        var spoken = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
-        String all = Definitions.of(rig.broker().vhost(), List.of(POINTS), spoken, SystemTopology.personal());
-        var definitions = (ObjectNode) new ObjectMapper().readTree(all);
-        ((ObjectNode) definitions.withArray("users").get(0))
-                .put("password_hash", Secrets.rabbitHash(password))
-                .put("hashing_algorithm", Secrets.RABBIT_HASHING_ALGORITHM);
-        return definitions.toString();
-    }
-
     private Map<String, String> settings() {
         var broker = rig.broker().administrator();
         return Map.ofEntries(
@@ -90,7 +70,7 @@ final class PointsProcess implements AutoCloseable {
                 Map.entry("RABBITMQ_PORT", Integer.toString(broker.getPort())),
                 Map.entry("RABBITMQ_VIRTUAL_HOST", broker.getVirtualHost()),
                 Map.entry("RABBITMQ_USERNAME", POINTS.name()),
-                Map.entry("RABBITMQ_PASSWORD", password),
+                Map.entry("RABBITMQ_PASSWORD", guest.password()),
                 Map.entry("MESSAGING_MANAGEMENT_URI", rig.broker().admin().uri().toString()),
                 Map.entry("DATASOURCES_DEFAULT_URL", database.jdbcUrl()),
                 Map.entry("DATASOURCES_DEFAULT_USERNAME", database.owner()),
@@ -119,16 +99,6 @@ final class PointsProcess implements AutoCloseable {
     public void close() throws Exception {
         process.destroy();
         process.waitFor();
-        try (var connection = rig.broker().administrator().newConnection("points are over");
-                Channel channel = connection.createChannel()) {
-            channel.queueDelete(POINTS.queue());
-            channel.queueDelete(POINTS.deadQueue());
-            for (Rung rung : Rung.values()) {
-                channel.queueDelete(POINTS.retryQueue(rung));
-            }
-            channel.exchangeDelete(POINTS.ownExchange());
-            channel.exchangeDelete(POINTS.exchange());
-        }
-        rig.broker().admin().deleteUser(POINTS.name());
+        guest.close();
     }
 }

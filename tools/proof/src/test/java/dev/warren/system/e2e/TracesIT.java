@@ -40,7 +40,7 @@ class TracesIT {
     private static final List<String> EVERY_HOP = List.of(
             "the caller > POST",
             "POST > call order-service",
-            "call order-service > POST /orders",
+            "POST > POST /orders",
             "POST /orders > decide PlaceOrder",
             "decide PlaceOrder > publish order.events:order.placed.v2",
             "publish order.events:order.placed.v2 > process order.events:order.placed.v2:user-service.events",

@@ -1,0 +1,142 @@
+package dev.warren.extras.registry;
+
+import com.fasterxml.uuid.Generators;
+import dev.warren.edge.problem.Ids;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.proxies.Proxies;
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.UnavailableException;
+import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Registry;
+import dev.warren.messaging.registry.RegistryEvent;
+import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Delete;
+import io.micronaut.http.annotation.Put;
+import io.micronaut.security.annotation.Secured;
+import io.micronaut.security.authentication.Authentication;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** Publishes the heartbeats of instances that speak no AMQP. It keeps nothing, so any instance of this service can renew a lease. */
+@Controller("/registry")
+@Secured(Roles.OPERATOR)
+class RegistryController {
+
+    private static final String NAME = "[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?";
+    private static final int MOST_INSTANCES = 100;
+
+    private final Messaging messaging;
+    private final Proxies proxies;
+    private final Clock clock;
+
+    RegistryController(Messaging messaging, Proxies proxies, Clock clock) {
+        this.messaging = messaging;
+        this.proxies = proxies;
+        this.clock = clock;
+    }
+
+    /**
+     * Registers an instance, or renews its lease. Every edge then passes the path of that name, and all below it, on to the service.
+     *
+     * @param name of the service; a registrant's token must have it as its subject
+     */
+    @Put("/{name}")
+    @ApiResponse(responseCode = "200", description = "the lease")
+    @ApiResponse(responseCode = "409", description = "NAME_TAKEN, TOO_MANY_INSTANCES")
+    CompletionStage<Lease> registerInstance(
+            HttpRequest<?> http, String name, @Valid @Body Registration registration, Caller caller) {
+        requireOwn(name, caller, http);
+        List<Instance> live = registry().instances();
+        requireFree(name, live);
+        // Without the zone, which means nothing elsewhere.
+        String address = proxies.asked(http).address().replaceFirst("%.*", "");
+        List<Instance> same =
+                live.stream().filter(it -> it.service().equals(name)).toList();
+        Optional<Instance> known = same.stream()
+                .filter(it -> it.address().equals(address) && it.port() == registration.port())
+                .findFirst();
+        if (known.isEmpty() && same.size() >= MOST_INSTANCES) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    "TOO_MANY_INSTANCES",
+                    "%s has %s instances already: let one leave first".formatted(name, MOST_INSTANCES));
+        }
+        Heartbeat heartbeat = registration.heartbeat(
+                known.map(Instance::id)
+                        .orElseGet(() -> Generators.timeBasedEpochGenerator().generate()),
+                name,
+                address,
+                known.map(Instance::startedAt).orElseGet(clock::instant));
+        return publish(heartbeat)
+                .thenApply(done -> new Lease(
+                        heartbeat.instanceId(), address, heartbeat.interval().toSeconds()));
+    }
+
+    /** Ends a lease at once. */
+    @Delete("/{name}/{id}")
+    @ApiResponse(responseCode = "204", description = "it has left")
+    CompletionStage<HttpResponse<Void>> leaveRegistry(HttpRequest<?> http, String name, String id, Caller caller) {
+        requireOwn(name, caller, http);
+        UUID instance = Ids.parse("id", id);
+        if (registry().instances().stream()
+                .noneMatch(it -> it.id().equals(instance)
+                        && it.service().equals(name)
+                        && it.profile().foreign())) {
+            throw ProblemException.notFound("lease", id);
+        }
+        return publish(new RegistryEvent.Left(instance, name)).thenApply(done -> HttpResponse.noContent());
+    }
+
+    private static void requireOwn(String name, Caller caller, HttpRequest<?> http) {
+        if (!name.matches(NAME)) {
+            throw ProblemException.invalid(
+                    "name", name, "must be 1 to 40 of a-z, 0-9 and inner hyphens, such as stock");
+        }
+        boolean isBound = http.getUserPrincipal(Authentication.class)
+                .filter(it -> !it.getRoles().contains(Roles.OPERATOR))
+                .isPresent();
+        if (isBound && !caller.name().equals(name)) {
+            throw new ProblemException(
+                    HttpStatus.FORBIDDEN, "NOT_YOURSELF", "name must be the token's subject but was " + name);
+        }
+    }
+
+    /** Whoever could join a service, or take a path of it, would get its callers' tokens. */
+    private static void requireFree(String name, List<Instance> live) {
+        for (Instance it : live) {
+            boolean hasIt = it.service().equals(name)
+                    || it.routes().stream().anyMatch(route -> (route + "/").startsWith("/" + name + "/"));
+            if (hasIt && !it.profile().foreign()) {
+                throw new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "NAME_TAKEN",
+                        "%s is the name or a path of %s: choose another name".formatted(name, it.service()));
+            }
+        }
+    }
+
+    private CompletionStage<Void> publish(RegistryEvent event) {
+        return registry().relay(event).thenAccept(isPublished -> {
+            if (!isPublished) {
+                throw new UnavailableException("the broker takes no heartbeats", Duration.ofSeconds(1), null);
+            }
+        });
+    }
+
+    private Registry registry() {
+        return messaging.registry().orElseThrow();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.warren.extras.registry;
+
+import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.paging.Page;
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import dev.warren.edge.services.LiveInstance;
+import dev.warren.messaging.registry.Instance;
+import io.micronaut.core.annotation.Nullable;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.http.sse.Event;
+import io.micronaut.runtime.graceful.GracefulShutdownCapable;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+
+/** Tells who is alive whenever that changes. */
+@Controller("/registry")
+@Secured(Roles.OPERATOR)
+final class WatchController implements GracefulShutdownCapable {
+
+    /** An instance goes by silence, of which nothing tells. */
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    /** The list is repeated so often, which keeps proxies from hanging up. */
+    private static final int LOOKS_UNTIL_REPEATED = 60;
+
+    private final LiveInstances live;
+    private final Clock clock;
+    private final Sinks.Empty<Void> stopping = Sinks.empty();
+
+    WatchController(LiveInstances live, Clock clock) {
+        this.live = live;
+        this.clock = clock;
+    }
+
+    /**
+     * All live instances as server-sent events: each has the whole list, as {@code GET /services} has it. One comes at once, one with each change,
+     * and one every 15 seconds.
+     *
+     * @param name of the one service to watch
+     * @param healthy whether to leave out those that are suspect or not ready
+     */
+    @Get(produces = MediaType.TEXT_EVENT_STREAM, headRoute = false)
+    @ApiResponse(
+            responseCode = "200",
+            description = "until either side closes it, or the token expires",
+            content = @Content(mediaType = MediaType.TEXT_EVENT_STREAM, schema = @Schema(type = "string")))
+    HttpResponse<Flux<Event<Page<LiveInstance>>>> watchRegistry(
+            @Nullable @QueryValue String name, @QueryValue(defaultValue = "false") boolean healthy, Caller caller) {
+        Predicate<Instance> wanted = it -> (name == null || it.service().equals(name)) && (!healthy || it.isHealthy());
+        var lists = Flux.interval(Duration.ZERO, LOOK)
+                .onBackpressureLatest()
+                .takeWhile(look -> clock.instant().isBefore(caller.until()))
+                .takeUntilOther(stopping.asMono())
+                .map(look -> new Seen(
+                        look / LOOKS_UNTIL_REPEATED,
+                        live.all().stream().filter(wanted).toList()))
+                .distinctUntilChanged(Seen::essence)
+                .map(seen -> Event.of(Page.all(seen.instances()).map(LiveInstance::of)));
+        return HttpResponse.ok(lists).header("X-Accel-Buffering", "no");
+    }
+
+    private record Seen(long round, List<Instance> instances) {
+
+        /** Without what every heartbeat changes. */
+        List<?> essence() {
+            return List.of(
+                    round,
+                    instances.stream()
+                            .map(it -> List.of(it.id(), it.state(), it.version(), it.profile()))
+                            .toList());
+        }
+    }
+
+    @Override
+    public CompletionStage<?> shutdownGracefully() {
+        return CompletableFuture.completedFuture(stopping.tryEmitEmpty());
+    }
+}

@@ -1,0 +1,72 @@
+package dev.warren.extras.websocket;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.edge.feed.Selection;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.Ids;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.Shown;
+import dev.warren.edge.security.Caller;
+import io.micronaut.http.HttpStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a reader wants from now on, from its query or from a message. */
+record Wish(Map<String, String> words) {
+
+    private static final List<String> KNOWN = List.of("types", "subject", "order", "lastEventId");
+
+    Wish {
+        for (String name : words.keySet()) {
+            if (!KNOWN.contains(name)) {
+                throw new ProblemException(
+                        HttpStatus.BAD_REQUEST,
+                        Codes.UNKNOWN_FIELD,
+                        Shown.cut(name) + " is not known: there are " + String.join(", ", KNOWN));
+            }
+        }
+    }
+
+    static Wish of(String message, ObjectMapper json) {
+        try {
+            JsonNode wish =
+                    json.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(message);
+            if (!wish.isObject() || !wish.valueStream().allMatch(JsonNode::isTextual)) {
+                throw malformed();
+            }
+            return new Wish(wish.propertyStream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, it -> it.getValue().asText())));
+        } catch (JsonProcessingException e) {
+            throw malformed();
+        }
+    }
+
+    private static ProblemException malformed() {
+        return new ProblemException(
+                HttpStatus.BAD_REQUEST,
+                Codes.MALFORMED_JSON,
+                "a message must be an object of texts, such as {\"types\":\"order.*\"}");
+    }
+
+    Selection selection(Caller caller) {
+        return new Selection(Selection.types(words.get("types")), id("subject"), id("order"), caller.only());
+    }
+
+    /** @param reached by the reader so far */
+    @Nullable
+    String place(@Nullable String reached) {
+        return words.getOrDefault("lastEventId", reached);
+    }
+
+    private Optional<UUID> id(String name) {
+        return Optional.ofNullable(words.get(name)).map(it -> Ids.parse(name, it));
+    }
+}

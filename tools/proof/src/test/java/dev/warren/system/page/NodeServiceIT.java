@@ -1,0 +1,117 @@
+package dev.warren.system.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import dev.warren.local.Command;
+import dev.warren.local.Ports;
+import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.load.Customers;
+import dev.warren.system.load.Edge;
+import dev.warren.system.load.Orders;
+import dev.warren.system.node.NodePrograms;
+import dev.warren.system.rig.Guest;
+import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.SharedRig;
+import dev.warren.system.topology.DescribedService;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A service and a caller in Node.js, copied out of the manual. */
+@BesideTheSharedRig
+@ExtendWith(SharedRig.class)
+class NodeServiceIT {
+
+    private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));
+
+    @TempDir
+    Path folder;
+
+    private final List<Process> instances = new ArrayList<>();
+    private Map<String, String> environment;
+
+    @Test
+    void it_registers_consumes_answers_gets_its_share_of_calls_is_on_the_page_and_leaves(Rig system) throws Exception {
+        copy("registry.md", "yaml", "service.yml");
+        copy("registry.md", "js", "stock.js");
+        copy("requests.md", "js", "ask.js");
+        var door = system.service("order-service");
+        Edge users = system.edge("user-service");
+        try (var guest = Guest.on(system, DescribedService.in(folder).participant());
+                var browsers = new Browsers()) {
+            environment = Map.of(
+                    "NODE_PATH",
+                    NodePrograms.file("").toString(),
+                    "BROKER_URI",
+                    guest.uri(),
+                    "EDGE",
+                    "http://127.0.0.1:" + door.port(),
+                    "MICRONAUT_SERVER_HOST",
+                    "127.0.0.1");
+            int first = start();
+            String user = Customers.register(users, 1, 0).getFirst();
+            door.edge()
+                    .post("/orders", Orders.order(user, "kettle", 3, "9.99", "pm_card_visa"))
+                    .expect(202);
+            SOON.until(() -> users.get("/stock").body().at("/ordered/kettle").asInt() == 3);
+
+            assertThat(ask("stock.count.v1", "{\"sku\":\"kettle\"}")).contains("{\"ordered\":3}");
+            assertThat(ask("stock.count.v1", "kettle")).contains("BAD_REQUEST");
+            assertThat(ask("stock.count.v9", "{}")).contains("nobody answers");
+            assertThat(ask("user.lookup.v1", "{\"userId\":\"" + user + "\"}")).contains(user, "credit");
+            assertThat(ask("user.lookup.v1", "{}")).contains("\"status\":400", "Bad Request");
+
+            int second = start();
+            SOON.untilAsserted(() -> assertThat(Stream.generate(
+                                    () -> users.read("/stock/a/b").get("port").asInt())
+                            .limit(4))
+                    .containsExactlyInAnyOrder(first, first, second, second));
+            try (var visit = browsers.visit(door, new NewContextOptions())) {
+                visit.sees("services", "stockport " + second);
+                visit.screenshot("foreign", "services");
+                assertThat(visit.complaints()).isEmpty();
+            }
+
+            instances.forEach(Process::destroy);
+            system.awaitReady();
+        } finally {
+            instances.forEach(Process::destroyForcibly);
+        }
+    }
+
+    private void copy(String page, String language, String file) throws IOException {
+        Files.writeString(
+                folder.resolve(file),
+                Files.readString(Path.of("../../docs", page))
+                        .split("```" + language + "\n")[1]
+                        .split("```")[0]);
+    }
+
+    private int start() throws IOException {
+        int port = Ports.anyFree();
+        var program = new ProcessBuilder("node", "stock.js")
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        program.environment().putAll(environment);
+        program.environment().put("MICRONAUT_SERVER_PORT", "" + port);
+        instances.add(program.start());
+        return port;
+    }
+
+    private String ask(String type, String question) {
+        return new Command(List.of("node", folder.resolve("ask.js").toString(), type, question), environment)
+                .run()
+                .tail();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.warren.system.rig;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.local.Secrets;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Rung;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+/** The user, rights and queues of a further service on a rig's broker, until it is closed. */
+public record Guest(Rig rig, Participant service, String password) implements AutoCloseable {
+
+    public static Guest on(Rig rig, Participant service) throws IOException {
+        String password = Secrets.newPassword();
+        String all = Definitions.of(
+                rig.broker().vhost(), List.of(service), SystemTopology.said(List.of()), SystemTopology.personal());
+        var definitions = (ObjectNode) new ObjectMapper().readTree(all);
+        ((ObjectNode) definitions.withArray("users").get(0))
+                .put("password_hash", Secrets.rabbitHash(password))
+                .put("hashing_algorithm", Secrets.RABBIT_HASHING_ALGORITHM);
+        rig.broker().admin().importDefinitions(definitions.toString());
+        return new Guest(rig, service, password);
+    }
+
+    public String uri() {
+        return "amqp://%s:%s@127.0.0.1:%s/%s"
+                .formatted(
+                        service.name(),
+                        password,
+                        rig.broker().port(),
+                        rig.broker().vhost());
+    }
+
+    @Override
+    public void close() throws IOException, TimeoutException {
+        try (var connection = rig.broker().administrator().newConnection("a guest leaves");
+                var channel = connection.createChannel()) {
+            for (String queue : List.of(service.queue(), service.deadQueue(), service.requestQueue())) {
+                channel.queueDelete(queue);
+            }
+            for (Rung rung : Rung.values()) {
+                channel.queueDelete(service.retryQueue(rung));
+            }
+            channel.exchangeDelete(service.ownExchange());
+            channel.exchangeDelete(service.exchange());
+        }
+        rig.broker().admin().deleteUser(service.name());
+    }
+}
