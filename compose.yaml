@@ -38,6 +38,11 @@ x-environment: &environment
   MESSAGING_MANAGEMENT_URI: http://rabbitmq:15672
   NOTIFICATIONS_SMTP_HOST: mailpit
   NOTIFICATIONS_SMTP_PORT: "1025"
+  # In place of the mail server, if the shell names one.
+  NOTIFICATIONS_WEBHOOK_URL:
+  NOTIFICATIONS_WEBHOOK_SECRET:
+  NOTIFICATIONS_WEBHOOK_TIMEOUT:
+  NOTIFICATIONS_WEBHOOK_ALLOW_HTTP:
   # Where traces go: where the shell says, or else to the collector of --profile observability if it is there.
   OTEL_EXPORTER_OTLP_ENDPOINT:
   COLLECTOR: jaeger

@@ -38,6 +38,7 @@
         <module>extras/websocket</module>
         <module>extras/kubernetes</module>
         <module>extras/registry</module>
+        <module>extras/webhooks</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
         <module>order-service</module>
         <module>user-service</module>
@@ -85,6 +86,7 @@
         <icu4j.version>78.1</icu4j.version>
         <java-diff-utils.version>4.16</java-diff-utils.version>
         <joda-money.version>2.0.2</joda-money.version>
+        <standardwebhooks.version>1.3.0</standardwebhooks.version>
         <stripe.version>33.2.0</stripe.version>
         <jqwik.version>1.9.3</jqwik.version>
         <!-- 5.x needs Jackson 3. -->
@@ -172,6 +174,11 @@
                 <groupId>com.stripe</groupId>
                 <artifactId>stripe-java</artifactId>
                 <version>${stripe.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.standardwebhooks</groupId>
+                <artifactId>standardwebhooks</artifactId>
+                <version>${standardwebhooks.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.commons</groupId>
@@ -353,6 +360,11 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-spring-boot</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-webhooks</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

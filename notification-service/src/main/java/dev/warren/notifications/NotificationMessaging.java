@@ -5,11 +5,11 @@ import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
+import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationDecider;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationSettings;
 import dev.warren.notifications.domain.Recipient;
-import dev.warren.notifications.mail.SmtpMailer;
 import dev.warren.notifications.storage.RecipientStates;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
@@ -21,13 +21,13 @@ final class NotificationMessaging {
 
     @Context
     Commands<NotificationInput, Recipient> commands(
-            Messaging messaging, RecipientStates states, SmtpMailer mailer, NotificationSettings settings) {
+            Messaging messaging, RecipientStates states, NotificationChannel channel, NotificationSettings settings) {
         return messaging.serve(
                 NotificationService.PARTICIPANT,
                 EventContract.PERSONAL,
                 new NotificationDecider(settings.channel(), settings.addressDeadline()),
                 states,
-                mailer);
+                channel);
     }
 
     /** Bodies over HTTP speak of money as events do. */

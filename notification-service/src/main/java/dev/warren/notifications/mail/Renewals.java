@@ -1,11 +1,13 @@
 package dev.warren.notifications.mail;
 
 import dev.warren.events.NotificationId;
+import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the rights to send the mails that are on the wire, for as long as the server takes; quick ones need no renewal. Thread-safe. */
-final class Renewals {
+public final class Renewals {
 
     private static final Logger log = LoggerFactory.getLogger(Renewals.class);
 
@@ -25,17 +27,34 @@ final class Renewals {
     private final SendingRights rights;
     private final Clock clock;
 
-    Renewals(SendingRights rights, Clock clock, ScheduledExecutorService timer) {
+    public Renewals(SendingRights rights, Clock clock, ScheduledExecutorService timer) {
         this.rights = rights;
         this.clock = clock;
         timer.scheduleWithFixedDelay(this::renew, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    void begin(NotificationId mail) {
+    /** What has waited long or is tried again may have been given to another instance. */
+    public boolean isOurs(SendMail mail) {
+        Instant now = clock.instant();
+        if (!mail.mayBeSomebodyElses(now)) {
+            return true;
+        }
+        try {
+            return rights.keep(List.of(mail.notice().id()), now) == 1;
+        } catch (SQLException e) {
+            log.warn(
+                    "notification {} is not sent now: nobody can tell whether another instance does ({})",
+                    mail.notice().id(),
+                    e.getSQLState());
+            return false;
+        }
+    }
+
+    public void begin(NotificationId mail) {
         onTheWire.put(mail, clock.instant());
     }
 
-    void end(NotificationId mail) {
+    public void end(NotificationId mail) {
         onTheWire.remove(mail);
     }
 

@@ -1,14 +1,9 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.messaging.Effects;
 import dev.warren.messaging.database.Failures;
+import dev.warren.notifications.domain.NotificationChannel;
 import dev.warren.notifications.domain.NotificationInput;
-import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
-import dev.warren.notifications.domain.NotificationInput.MailAccepted;
-import dev.warren.notifications.domain.NotificationInput.MailPutOff;
-import dev.warren.notifications.domain.NotificationInput.MailRefused;
 import dev.warren.notifications.domain.NotificationInput.MailResult;
-import dev.warren.notifications.domain.NotificationInput.MailUnknown;
 import dev.warren.notifications.domain.NotificationSettings;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.SendingRights;
@@ -18,11 +13,8 @@ import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.InternetAddress;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -38,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * with the same Message-ID when nobody can tell. Neither addresses nor the words of the server are logged. Thread-safe.
  */
 @Singleton
-public final class SmtpMailer implements Effects<NotificationInput, SendMail> {
+public final class SmtpMailer implements NotificationChannel {
 
     private static final Logger log = LoggerFactory.getLogger(SmtpMailer.class);
 
@@ -48,7 +40,6 @@ public final class SmtpMailer implements Effects<NotificationInput, SendMail> {
     private final SmtpSessions sessions;
     private final SmtpConnections connections;
     private final ServerCondition condition;
-    private final SendingRights rights;
     private final Renewals renewals;
     private final Clock clock;
 
@@ -66,7 +57,6 @@ public final class SmtpMailer implements Effects<NotificationInput, SendMail> {
         this.connections = new SmtpConnections(
                 sessions, new SmtpLogin(settings.smtp(), clock), settings.smtp().connections());
         this.condition = new ServerCondition(settings.smtp().toString());
-        this.rights = rights;
         this.renewals = new Renewals(rights, clock, timer);
         this.clock = clock;
         this.threads = Executors.newFixedThreadPool(
@@ -100,25 +90,8 @@ public final class SmtpMailer implements Effects<NotificationInput, SendMail> {
     }
 
     @Override
-    public String outcome(NotificationInput result) {
-        return switch (result) {
-            case MailAccepted it -> "accepted";
-            case MailRefused it -> "refused";
-            case MailPutOff it -> "put_off";
-            case DeadlinePassed it -> "left_alone";
-            default -> Effects.super.outcome(result);
-        };
-    }
-
-    @Override
-    public boolean isOutage(NotificationInput result) {
-        return switch (result) {
-            case MailUnknown it -> true;
-            case MailPutOff it -> it.blamesSender();
-            // The server was not asked: it is as it was.
-            case DeadlinePassed it -> condition.isDown();
-            default -> false;
-        };
+    public boolean isDown() {
+        return condition.isDown();
     }
 
     /** A defect, with its class and its place but not its message, which can hold an address. */
@@ -133,29 +106,12 @@ public final class SmtpMailer implements Effects<NotificationInput, SendMail> {
         var id = mail.notice().id();
         renewals.begin(id);
         try {
-            return isOurs(mail) ? write(mail) : mail.leftAlone();
+            return renewals.isOurs(mail) ? write(mail) : mail.leftAlone();
         } catch (UnusableAddressException e) {
             log.warn("notification {} cannot be sent to its address: {}", id, e.getMessage());
             return mail.refused();
         } finally {
             renewals.end(id);
-        }
-    }
-
-    /** What has waited long or is tried again may have been given to another instance. */
-    private boolean isOurs(SendMail mail) {
-        Instant now = clock.instant();
-        if (!mail.mayBeSomebodyElses(now)) {
-            return true;
-        }
-        try {
-            return rights.keep(List.of(mail.notice().id()), now) == 1;
-        } catch (SQLException e) {
-            log.warn(
-                    "notification {} is not sent now: nobody can tell whether another instance does ({})",
-                    mail.notice().id(),
-                    e.getSQLState());
-            return false;
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
 
 /**
@@ -37,6 +38,7 @@ final class ScriptedMailServer implements AutoCloseable {
 
     private final Map<String, String> answers = new ConcurrentHashMap<>();
     private final List<String> commands = new CopyOnWriteArrayList<>();
+    private final List<String> mails = new CopyOnWriteArrayList<>();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final Door door = new Door(ServerSocketFactory.getDefault(), this::serve);
 
@@ -57,6 +59,11 @@ final class ScriptedMailServer implements AutoCloseable {
     /** Every line that was not part of a mail. */
     List<String> commands() {
         return List.copyOf(commands);
+    }
+
+    /** Those that were read to their end, taken or not. */
+    List<String> mails() {
+        return List.copyOf(mails);
     }
 
     int connections() {
@@ -87,9 +94,7 @@ final class ScriptedMailServer implements AutoCloseable {
                 String command = line.split("[ :]")[0].toUpperCase(Locale.ROOT);
                 goesOn = answer(command, connection);
                 if (goesOn && command.equals("DATA") && !answers.containsKey("DATA")) {
-                    while (!".".equals(line)) {
-                        line = in.readLine();
-                    }
+                    mails.add(in.lines().takeWhile(it -> !it.equals(".")).collect(Collectors.joining("\r\n")));
                     goesOn = answer(".", connection);
                 }
             }

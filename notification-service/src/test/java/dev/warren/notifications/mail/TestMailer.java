@@ -59,7 +59,7 @@ final class TestMailer {
         return new NotificationSettings(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE, from, smtp);
     }
 
-    private static SmtpSettings smtp(String host, int port, Tls tls, Duration timeout) {
+    static SmtpSettings smtp(String host, int port, Tls tls, Duration timeout) {
         return new SmtpSettings(host, port, timeout, CONNECTIONS, tls, null, null, null, null, Login.PASSWORD);
     }
 

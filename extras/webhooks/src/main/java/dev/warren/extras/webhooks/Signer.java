@@ -1,0 +1,55 @@
+package dev.warren.extras.webhooks;
+
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
+import com.standardwebhooks.exceptions.WebhookSigningException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** Signs with one secret, or with several while one replaces another. Thread-safe. */
+public final class Signer {
+
+    private static final String PREFIX = "whsec_";
+
+    private final List<Webhook> keys;
+
+    /**
+     * @param setting the name by which a refusal calls the secrets
+     * @param secrets separated by spaces
+     * @throws IllegalArgumentException unless each is {@code whsec_} and 24 to 64 bytes in Base64
+     */
+    public Signer(String setting, String secrets) {
+        keys = Stream.of(secrets.strip().split("\\s+"))
+                .map(it -> key(it).orElseThrow(() -> new IllegalArgumentException(
+                        "WEBHOOK_SECRET: %s must be whsec_ and 24..64 bytes in Base64 but was something else, %s characters long; make one: echo whsec_$(openssl rand -base64 32)"
+                                .formatted(setting, it.length()))))
+                .toList();
+    }
+
+    private static Optional<Webhook> key(String secret) {
+        if (!secret.startsWith(PREFIX)) {
+            return Optional.empty();
+        }
+        try {
+            byte[] key = Base64.getDecoder().decode(secret.substring(PREFIX.length()));
+            return key.length < 24 || key.length > 64 ? Optional.empty() : Optional.of(new Webhook(key));
+        } catch (IllegalArgumentException | EmptyWebhookSecretException e) {
+            return Optional.empty();
+        }
+    }
+
+    String sign(String id, long timestamp, String body) {
+        var signatures = new StringJoiner(" ");
+        try {
+            for (Webhook key : keys) {
+                signatures.add(key.sign(id, timestamp, body));
+            }
+        } catch (WebhookSigningException e) {
+            throw new IllegalStateException("webhook " + id + " cannot be signed", e);
+        }
+        return signatures.toString();
+    }
+}

@@ -1,0 +1,174 @@
+package dev.warren.extras.webhooks;
+
+import dev.warren.messaging.UntrustedPeerException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One receiver of webhooks. It is not called for as long as its {@code Retry-After} asks, an hour at most, and never again after a 410.
+ * Redirects are not followed. Neither bodies nor the URL's path, which may hold a token, are logged. Thread-safe.
+ */
+public final class WebhookEndpoint implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(WebhookEndpoint.class);
+    private static final Duration LONGEST_REST = Duration.ofHours(1);
+
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .build();
+    private final URI url;
+    private final Signer signer;
+    private final Duration timeout;
+    private final Clock clock;
+
+    private volatile Instant restsUntil = Instant.MIN;
+    private volatile Optional<String> trouble = Optional.empty();
+
+    /** @param timeout for a whole attempt, from connecting to the end of the answer */
+    public WebhookEndpoint(URI url, Signer signer, Duration timeout, Clock clock) {
+        this.url = url;
+        this.signer = signer;
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    /**
+     * Makes one attempt, and blocks for the time-out at most. The caller repeats it as the result says.
+     *
+     * @param id the same in every attempt, and without a full stop: the receiver tells copies by it
+     */
+    public Delivery send(String id, String json) {
+        if (rests()) {
+            return Delivery.UNAVAILABLE;
+        }
+        var head = new AtomicReference<ResponseInfo>();
+        var call = client.sendAsync(request(id, json), answer -> {
+            head.set(answer);
+            return BodySubscribers.discarding();
+        });
+        try {
+            call.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            if (head.get() == null) {
+                found(Optional.of(silence(e)), Instant.MIN);
+            }
+        } finally {
+            call.cancel(true);
+        }
+        // The status counts, whatever became of the body.
+        ResponseInfo answer = head.get();
+        return answer == null ? Delivery.UNAVAILABLE : answered(id, answer);
+    }
+
+    /** Why the receiver takes nothing, as of the last attempt. */
+    public Optional<String> trouble() {
+        return trouble;
+    }
+
+    private boolean rests() {
+        return clock.instant().isBefore(restsUntil);
+    }
+
+    private HttpRequest request(String id, String json) {
+        long now = clock.instant().getEpochSecond();
+        return HttpRequest.newBuilder(url)
+                .timeout(timeout)
+                .header("Content-Type", "application/json")
+                .header("webhook-id", id)
+                .header("webhook-timestamp", Long.toString(now))
+                .header("webhook-signature", signer.sign(id, now, json))
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+    }
+
+    private Delivery answered(String id, ResponseInfo answer) {
+        int status = answer.statusCode();
+        var delivery = Delivery.of(status);
+        switch (delivery) {
+            case ACCEPTED, REFUSED -> found(Optional.empty(), Instant.MIN);
+            case OBJECTED -> found(Optional.of(complaint(status)), Instant.MIN);
+            case UNAVAILABLE -> found(Optional.of(complaint(status)), status == 410 ? Instant.MAX : retryAfter(answer));
+        }
+        if (delivery == Delivery.REFUSED || delivery == Delivery.OBJECTED) {
+            log.warn("webhook {}: {} answers {}", id, this, status);
+        }
+        return delivery;
+    }
+
+    private Instant retryAfter(ResponseInfo answer) {
+        String asked = answer.headers().firstValue("Retry-After").orElse("");
+        Instant now = clock.instant();
+        try {
+            Instant until = asked.matches("\\d{1,12}")
+                    ? now.plusSeconds(Long.parseLong(asked))
+                    : DateTimeFormatter.RFC_1123_DATE_TIME.parse(asked, Instant::from);
+            return Collections.min(List.of(until, now.plus(LONGEST_REST)));
+        } catch (DateTimeException e) {
+            return Instant.MIN;
+        }
+    }
+
+    private String complaint(int status) {
+        String answer = this + " answers " + status;
+        if (status == 410) {
+            return "WEBHOOK_GONE: " + answer + " and is called no more: restart with a URL that takes webhooks";
+        }
+        return status >= 500 || status == 408 || status == 429
+                ? "WEBHOOK_UNAVAILABLE: " + answer + "; it is tried again"
+                : "WEBHOOK_REJECTED: " + answer + ": check URL, secret and both clocks";
+    }
+
+    private String silence(Exception failure) {
+        return UntrustedPeerException.of(toString(), failure)
+                .map(Throwable::getMessage)
+                .orElseGet(() -> "WEBHOOK_UNAVAILABLE: %s does not answer (%s); it is tried again"
+                        .formatted(
+                                this,
+                                Objects.requireNonNullElse(failure.getCause(), failure)
+                                        .getClass()
+                                        .getSimpleName()));
+    }
+
+    /** Logs each change once. A call that was under way when a rest began does not end it. */
+    private synchronized void found(Optional<String> now, Instant restUntil) {
+        if (rests() && restUntil.isBefore(restsUntil)) {
+            return;
+        }
+        if (!now.equals(trouble)) {
+            now.ifPresentOrElse(log::warn, () -> log.info("{} answers again", this));
+        }
+        trouble = now;
+        restsUntil = restUntil;
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+
+    @Override
+    public String toString() {
+        return "the webhook receiver at " + url.getHost();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.warren.notifications.domain;
+
+import dev.warren.messaging.Effects;
+import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
+import dev.warren.notifications.domain.NotificationInput.MailAccepted;
+import dev.warren.notifications.domain.NotificationInput.MailPutOff;
+import dev.warren.notifications.domain.NotificationInput.MailRefused;
+import dev.warren.notifications.domain.NotificationInput.MailUnknown;
+
+/** A way on which notifications leave. Each passes the tests of {@code ChannelContract}. */
+public interface NotificationChannel extends Effects<NotificationInput, SendMail> {
+
+    /** Whether the last attempt found the other side as good as down. */
+    boolean isDown();
+
+    @Override
+    default String outcome(NotificationInput result) {
+        return switch (result) {
+            case MailAccepted it -> "accepted";
+            case MailRefused it -> "refused";
+            case MailPutOff it -> "put_off";
+            case DeadlinePassed it -> "left_alone";
+            default -> Effects.super.outcome(result);
+        };
+    }
+
+    @Override
+    default boolean isOutage(NotificationInput result) {
+        return switch (result) {
+            case MailUnknown it -> true;
+            case MailPutOff it -> it.blamesSender();
+            // The other side was not asked: it is as it was.
+            case DeadlinePassed it -> isDown();
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,98 @@
+package dev.warren.notifications.webhook;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.events.ContractModule;
+import dev.warren.extras.webhooks.WebhookEndpoint;
+import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.SendMail;
+import dev.warren.notifications.domain.SendingRights;
+import dev.warren.notifications.mail.MailText;
+import dev.warren.notifications.mail.Renewals;
+import io.micronaut.context.annotation.Primary;
+import io.micronaut.context.annotation.Requires;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Posts each notification with the words of its mail, and again under the same id when nobody can tell whether it arrived. Thread-safe. */
+@Singleton
+@Primary
+@Requires(property = "notifications.webhook.url", pattern = "http.+")
+final class WebhookChannel implements NotificationChannel {
+
+    private static final ObjectMapper JSON = new ObjectMapper().registerModule(ContractModule.forEvents());
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("webhook-timer").daemon().factory());
+    private final WebhookEndpoint receiver;
+    private final Renewals renewals;
+
+    WebhookChannel(WebhookSettings settings, SendingRights rights, Clock clock) {
+        this.receiver = settings.endpoint(clock);
+        this.renewals = new Renewals(rights, clock, timer);
+    }
+
+    @Override
+    public NotificationInput perform(SendMail mail) {
+        if (!renewals.isOurs(mail)) {
+            return mail.leftAlone();
+        }
+        var id = mail.notice().id();
+        renewals.begin(id);
+        try {
+            return switch (receiver.send(id.toString(), body(mail))) {
+                case ACCEPTED -> mail.accepted();
+                case REFUSED -> mail.refused();
+                case OBJECTED -> mail.putOff(true);
+                case UNAVAILABLE -> mail.unknown();
+            };
+        } finally {
+            renewals.end(id);
+        }
+    }
+
+    private static String body(SendMail mail) {
+        var notice = mail.notice();
+        var words = MailText.of(notice, mail.name());
+        var body = JSON.createObjectNode()
+                .put("type", "notification." + notice.topic().toString().replace('-', '_'))
+                .put("timestamp", mail.since().toString());
+        body.putObject("data")
+                .put("notificationId", notice.id().toString())
+                .put("orderId", notice.orderId().toString())
+                .put("userId", notice.userId().toString())
+                .put("name", mail.name())
+                .put("email", mail.email())
+                .put("reason", notice.reason() == null ? null : notice.reason().name())
+                .put("subject", words.subject())
+                .put("text", words.plain())
+                .put("html", words.html())
+                .set("total", JSON.valueToTree(notice.total()));
+        return body.toString();
+    }
+
+    @Override
+    public String dependency() {
+        return "webhook-receiver";
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return receiver.trouble();
+    }
+
+    @Override
+    public boolean isDown() {
+        return trouble().isPresent();
+    }
+
+    @PreDestroy
+    void stop() {
+        receiver.close();
+        timer.shutdown();
+    }
+}
