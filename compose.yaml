@@ -13,6 +13,7 @@ x-service: &service
       condition: service_started
   volumes:
     - secrets:/secrets:ro
+    - ./deploy/docker/settings:/etc/warren/settings:ro
   read_only: true
   tmpfs:
     - /tmp
@@ -36,6 +37,7 @@ x-environment: &environment
   RABBITMQ_PORT: "5672"
   RABBITMQ_VIRTUAL_HOST: warren
   MESSAGING_MANAGEMENT_URI: http://rabbitmq:15672
+  WARREN_SETTINGS_FILE: /etc/warren/settings/settings.jsonl
   NOTIFICATIONS_SMTP_HOST: mailpit
   NOTIFICATIONS_SMTP_PORT: "1025"
   # In place of the mail server, if the shell names one.

@@ -38,6 +38,7 @@
         <module>extras/websocket</module>
         <module>extras/kubernetes</module>
         <module>extras/registry</module>
+        <module>extras/settings</module>
         <module>extras/webhooks</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
         <module>order-service</module>
@@ -360,6 +361,11 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-spring-boot</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-settings</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

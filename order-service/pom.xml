@@ -38,6 +38,7 @@
             <groupId>dev.warren</groupId>
             <artifactId>warren-websocket</artifactId>
             <scope>runtime</scope>
+            <artifactId>warren-settings</artifactId>
         </dependency>
         <dependency>
             <groupId>io.projectreactor</groupId>

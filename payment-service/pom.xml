@@ -25,6 +25,10 @@
             <artifactId>events-schema</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-settings</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.stripe</groupId>
             <artifactId>stripe-java</artifactId>
         </dependency>

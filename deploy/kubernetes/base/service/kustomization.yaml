@@ -13,3 +13,4 @@ configMapGenerator:
       - RABBITMQ_PORT=5672
       - RABBITMQ_VIRTUAL_HOST=warren
       - MESSAGING_MANAGEMENT_URI=http://rabbitmq:15672
+      - WARREN_SETTINGS_FILE=/etc/warren/settings/settings.jsonl

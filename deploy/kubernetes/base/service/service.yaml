@@ -58,9 +58,12 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          volumeMounts: &writable
+          volumeMounts: &mounts
             - name: tmp
               mountPath: /tmp
+            - name: live-settings
+              mountPath: /etc/warren/settings
+              readOnly: true
       containers:
         - name: service
           image: service
@@ -93,10 +96,14 @@ spec:
                 command: [sleep, "5"]
           resources: *resources
           securityContext: *confined
-          volumeMounts: *writable
+          volumeMounts: *mounts
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: live-settings
+          configMap:
+            name: live-settings
+            optional: true
 ---
 apiVersion: v1
 kind: Service

@@ -1,6 +1,7 @@
 package dev.warren.orders;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.edge.settings.LiveSettings;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.events.Provider;
@@ -23,8 +24,10 @@ import jakarta.inject.Singleton;
 final class OrderMessaging {
 
     @Context
-    Commands<OrderInput, Order> commands(Messaging messaging, Deadlines deadlines, OrderStates states) {
-        return messaging.serve(OrderService.PARTICIPANT, EventContract.IMPERSONAL, new OrderSaga(deadlines), states);
+    Commands<OrderInput, Order> commands(
+            Messaging messaging, Deadlines deadlines, OrderStates states, LiveSettings live) {
+        return messaging.serve(
+                OrderService.PARTICIPANT, EventContract.IMPERSONAL, new OrderSaga(live.follow(deadlines)), states);
     }
 
     /** @param served brings the connections */

@@ -1,5 +1,7 @@
 package dev.warren.orders.placing;
 
+import dev.warren.edge.settings.Live;
+import dev.warren.edge.settings.LiveSettings;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.storage.Orders;
@@ -11,6 +13,7 @@ import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.scheduling.annotation.Scheduled;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +29,13 @@ public final class OpenOrders {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final Orders orders;
-    private final int limit;
+    private final Supplier<PlacingSettings> settings;
     private volatile int open;
+    private volatile boolean full;
 
-    OpenOrders(Orders orders, PlacingSettings settings, MeterRegistry meters) {
+    OpenOrders(Orders orders, PlacingSettings settings, LiveSettings live, MeterRegistry meters) {
         this.orders = orders;
-        this.limit = settings.openLimit();
+        this.settings = live.follow(settings);
         Gauge.builder("warren.orders.open", () -> open)
                 .description("Orders that are neither confirmed nor cancelled")
                 .register(meters);
@@ -40,11 +44,13 @@ public final class OpenOrders {
     @Scheduled(fixedDelay = "1s")
     void count() {
         try {
-            boolean wasFull = isFull();
+            boolean wasFull = full;
+            int limit = settings.get().openLimit();
             open = orders.open(limit);
-            if (isFull() && !wasFull) {
+            full = open >= limit;
+            if (full && !wasFull) {
                 log.warn("{} orders are open, as many as orders.open-limit allows: no more are taken", open);
-            } else if (wasFull && !isFull()) {
+            } else if (wasFull && !full) {
                 log.info("{} orders are open: more are taken again", open);
             }
         } catch (SQLException e) {
@@ -53,13 +59,9 @@ public final class OpenOrders {
         }
     }
 
-    private boolean isFull() {
-        return open >= limit;
-    }
-
     /** @throws UnavailableException if there are too many */
     public void requireRoom() {
-        if (isFull()) {
+        if (full) {
             throw new UnavailableException(open + " orders are open already", RETRY_AFTER, null);
         }
     }
@@ -69,6 +71,7 @@ public final class OpenOrders {
      *
      * @param openLimit orders that may be neither confirmed nor cancelled, 1 to 10,000,000; whoever places one then is answered 503
      */
+    @Live
     @ConfigurationProperties("orders")
     record PlacingSettings(@Bindable(defaultValue = "50000") int openLimit) {
 

@@ -1,5 +1,6 @@
 package dev.warren.orders.saga;
 
+import dev.warren.edge.settings.Live;
 import dev.warren.messaging.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
@@ -11,6 +12,7 @@ import java.time.Duration;
  * @param creditDeadline for the credit, from the moment the order is placed
  * @param paymentDeadline for the payment, from the moment it is requested
  */
+@Live
 @ConfigurationProperties("orders")
 public record Deadlines(
         @Bindable(defaultValue = "5m") Duration creditDeadline,

@@ -43,6 +43,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +51,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void> {
 
-    private final Deadlines deadlines;
+    private final Supplier<Deadlines> deadlines;
 
     public OrderSaga(Deadlines deadlines) {
+        this(() -> deadlines);
+    }
+
+    /** @param deadlines asked whenever an order begins to wait */
+    public OrderSaga(Supplier<Deadlines> deadlines) {
         this.deadlines = deadlines;
     }
 
@@ -139,13 +145,16 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     private Decision<Order, Void> place(Purchase order, Instant now) {
         return say(
-                new AwaitingCredit(order, Progress.start(now), now.plus(deadlines.creditDeadline())), order.placed());
+                new AwaitingCredit(
+                        order, Progress.start(now), now.plus(deadlines.get().creditDeadline())),
+                order.placed());
     }
 
     private Decision<Order, Void> requestPayment(AwaitingCredit it, Instant now) {
         var order = it.purchase();
         return say(
-                new AwaitingPayment(order, it.progress().next(now), now.plus(deadlines.paymentDeadline())),
+                new AwaitingPayment(
+                        order, it.progress().next(now), now.plus(deadlines.get().paymentDeadline())),
                 paymentRequested(order));
     }
 
@@ -166,7 +175,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         it.purchase(),
                         it.progress().noted(now),
                         Collections.max(List.of(
-                                news.until().plus(Duration.ofMinutes(1)), now.plus(deadlines.paymentDeadline()))),
+                                news.until().plus(Duration.ofMinutes(1)),
+                                now.plus(deadlines.get().paymentDeadline()))),
                         news.delay()));
     }
 

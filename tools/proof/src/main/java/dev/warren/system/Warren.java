@@ -18,6 +18,7 @@ import dev.warren.system.launcher.OrdersCommand;
 import dev.warren.system.launcher.PricesCommand;
 import dev.warren.system.launcher.RecordCommand;
 import dev.warren.system.launcher.ReplayCommand;
+import dev.warren.system.launcher.SettingsCommand;
 import dev.warren.system.launcher.Status;
 import dev.warren.system.launcher.TokenCommand;
 import dev.warren.system.launcher.TopologyCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine.ParameterException;
             TourCommand.class,
             WatchCommand.class,
             LogsCommand.class,
+            SettingsCommand.class,
             CheckCommand.class,
             BenchCommand.class,
             ContestCommand.class,

@@ -1,8 +1,11 @@
 package dev.warren.edge.security;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.warren.edge.proxies.Proxies;
+import dev.warren.edge.settings.Live;
+import dev.warren.edge.settings.LiveSettings;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.micronaut.context.annotation.ConfigurationProperties;
@@ -28,6 +31,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,18 +53,24 @@ final class Allowances {
 
     private final Callers callers;
     private final Proxies proxies;
-    private final LoadingCache<String, Bucket> buckets;
+    private final Supplier<RateLimitSettings> limits;
+    private final LoadingCache<Allowance, Bucket> buckets;
 
-    Allowances(Callers callers, Proxies proxies, RateLimitSettings settings) {
+    /** Under a new limit everybody is counted anew. */
+    private record Allowance(String who, RateLimitSettings limit) {}
+
+    Allowances(Callers callers, Proxies proxies, RateLimitSettings settings, LiveSettings live) {
         this.callers = callers;
         this.proxies = proxies;
+        this.limits = live.follow(settings);
         this.buckets = Caffeine.newBuilder()
                 .maximumSize(MOST_KEPT)
                 // By then it is full again, as a new one is.
-                .expireAfterAccess(Duration.ofSeconds(1 + settings.burst() / settings.perSecond()))
-                .build(who -> Bucket.builder()
-                        .addLimit(limit -> limit.capacity(settings.burst())
-                                .refillGreedy(settings.perSecond(), Duration.ofSeconds(1)))
+                .expireAfter(Expiry.<Allowance, Bucket>accessing((it, bucket) ->
+                        Duration.ofSeconds(1 + it.limit().burst() / it.limit().perSecond())))
+                .build(it -> Bucket.builder()
+                        .addLimit(limit -> limit.capacity(it.limit().burst())
+                                .refillGreedy(it.limit().perSecond(), Duration.ofSeconds(1)))
                         // By the machine's counter: else a clock that is set back allows nothing for as long.
                         .withNanosecondPrecision()
                         .build());
@@ -82,7 +92,8 @@ final class Allowances {
                 .isPresent();
         String who =
                 caller.map(Caller::name).orElseGet(() -> proxies.asked(request).address());
-        ConsumptionProbe taken = buckets.get(isPartOfPage ? who + PAGE : who).tryConsumeAndReturnRemaining(1);
+        ConsumptionProbe taken = buckets.get(new Allowance(isPartOfPage ? who + PAGE : who, limits.get()))
+                .tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());
     }
 
@@ -102,6 +113,7 @@ final class Allowances {
      * @param perSecond requests in the long run, 1 to 100,000; 50 by default
      * @param burst requests at once after a pause, 1 to 100,000; 100 by default
      */
+    @Live
     @ConfigurationProperties("edge.rate-limit")
     record RateLimitSettings(
             @Bindable(defaultValue = "50") int perSecond,

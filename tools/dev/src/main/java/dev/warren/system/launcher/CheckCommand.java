@@ -1,7 +1,6 @@
 package dev.warren.system.launcher;
 
 import dev.warren.system.check.Invariant;
-import dev.warren.system.check.Limits;
 import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.check.collect.Shares;
@@ -62,7 +61,8 @@ public final class CheckCommand extends WritingCommand {
         new Quiescence(system, Duration.ofSeconds(interval))
                 .await(Duration.ofSeconds(seconds))
                 .forEach(found);
-        Shares.Outcome outcome = Shares.check(system, Limits.DEFAULT, found);
+        Shares.Outcome outcome =
+                Shares.check(system, ChangedLimits.of(Home.here().settings(which.isCompose())), found);
         outcome.unknown()
                 .forEach((invariant, lacks) -> out.println("%s cannot be told, or not wholly, without %s: %s"
                         .formatted(invariant, lacks, invariant.text())));

@@ -65,7 +65,13 @@ public final class Down implements Callable<Integer> {
     /** Of a system that does not run. */
     static void deleteData(Home home) {
         StateFile.of(home).delete();
-        List.of(home.broker(), home.postgres(), home.secrets(), home.logs(), new StripePart(home).folder())
+        List.of(
+                        home.broker(),
+                        home.postgres(),
+                        home.secrets(),
+                        home.logs(),
+                        home.settings(false),
+                        new StripePart(home).folder())
                 .forEach(Folders::delete);
         new ContainerBroker(home).deleteData();
         System.out.println("deleted all local data in " + home.local());

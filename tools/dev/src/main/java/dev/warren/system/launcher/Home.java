@@ -42,6 +42,11 @@ public record Home(Path project) {
         return local().resolve("logs");
     }
 
+    /** The changes of settings that the services follow: those in containers, or those of {@code up}. */
+    Path settings(boolean ofCompose) {
+        return ofCompose ? project.resolve("deploy/docker/settings/settings.jsonl") : local().resolve("settings.jsonl");
+    }
+
     Path secrets() {
         return local().resolve("secrets");
     }

@@ -111,6 +111,7 @@ public final class ServicePart {
         environment.put("RABBITMQ_REQUESTED_HEARTBEAT", "5");
         // For people, and for ./warren logs.
         environment.put("EDGE_LOG_FORMAT", "text");
+        environment.put("WARREN_SETTINGS_FILE", home.settings(false).toString());
         if (new StripePart(home).isWanted()) {
             environment.putAll(StripeStandIn.environment(StripePart.URL));
         }

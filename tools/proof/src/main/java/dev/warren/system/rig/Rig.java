@@ -120,6 +120,7 @@ public final class Rig implements AutoCloseable {
                 "NOTIFICATIONS_SMTP_PORT", Integer.toString(mailGate.port()),
                 // A server that goes dark may answer for ten minutes, which is longer than any run waits.
                 "NOTIFICATIONS_SMTP_TIMEOUT", "5s"));
+        environment.put("WARREN_SETTINGS_FILE", settings().toString());
         environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
         if (paysWithStripe()) {
             environment.putAll(StripeStandIn.environment(stripe.uri()));
@@ -250,6 +251,11 @@ public final class Rig implements AutoCloseable {
 
     public boolean paysWithStripe() {
         return "stripe".equals(site.environment().get("PAYMENTS_PROVIDER"));
+    }
+
+    /** The changes of settings that all its services follow. */
+    public Path settings() {
+        return site.folder().resolve("settings.jsonl").toAbsolutePath();
     }
 
     public MailSink mails() {

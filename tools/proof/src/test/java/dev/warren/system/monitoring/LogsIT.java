@@ -3,6 +3,7 @@ package dev.warren.system.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Await;
+import dev.warren.system.launcher.SettingsCommand;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import picocli.CommandLine;
 
 /** What the services log about an order, at their most talkative. */
 @ExtendWith(SharedRig.class)
@@ -85,6 +87,33 @@ class LogsIT {
     void nobody_says_whose_it_is_or_what_is_in_it() {
         for (ServiceProcess service : system.services()) {
             assertThat(log(service)).as(service.name()).doesNotContainIgnoringCase(NAME, EMAIL, SKU);
+        }
+    }
+
+    @Test
+    void one_command_changes_a_level_in_every_service() {
+        assertThat(new CommandLine(new SettingsCommand())
+                        .execute(
+                                "set",
+                                "logger.levels.of.Nobody",
+                                "TRACE",
+                                "--by",
+                                "ada",
+                                "--file",
+                                system.settings().toString()))
+                .isZero();
+
+        for (ServiceProcess service : system.services()) {
+            assertThat(Await.until(
+                            SOON,
+                            () -> service.edge()
+                                    .read("/loggers/of.Nobody")
+                                    .path("effectiveLevel")
+                                    .asText()
+                                    .equals("TRACE")))
+                    .as(service.name())
+                    .isTrue();
+            assertThat(log(service)).contains("setting taken: logger.levels.of.Nobody = TRACE for all, by ada");
         }
     }
 
