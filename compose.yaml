@@ -1,6 +1,6 @@
 # The whole system in containers: docker compose up --build. Every port is published on loopback only.
 # Passwords are made at the first start and kept in the volume "secrets".
-# With --profile scale there are two instances of each service, and a balancer before order-service; with --profile observability Prometheus, Grafana and Jaeger.
+# With --profile scale there are two instances of each service, and a balancer before order-service; with --profile observability Prometheus, Grafana, Jaeger and Loki.
 
 x-service: &service
   restart: unless-stopped
@@ -48,6 +48,10 @@ x-environment: &environment
   # Where traces go: where the shell says, or else to the collector of --profile observability if it is there.
   OTEL_EXPORTER_OTLP_ENDPOINT:
   COLLECTOR: jaeger
+  # The same for logs.
+  OTEL_LOGS_EXPORTER:
+  OTEL_EXPORTER_OTLP_LOGS_ENDPOINT:
+  LOKI: loki
 
 services:
   secrets:
@@ -284,6 +288,10 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_SECURITY_ADMIN_PASSWORD__FILE: /secrets/grafana/GF_SECURITY_ADMIN_PASSWORD
       PROMETHEUS_URL: http://prometheus:9090
+      JAEGER_URL: http://jaeger:16686
+      LOKI_URL: http://loki:3100
+      # Opens Explore, where logs and traces are; viewers still save nothing.
+      GF_USERS_VIEWERS_CAN_EDIT: "true"
     depends_on:
       secrets:
         condition: service_completed_successfully
@@ -301,7 +309,18 @@ services:
     ports:
       - 127.0.0.1:16686:16686
 
+  # The services send their lines themselves, so nothing needs Docker's socket. Reached through Grafana.
+  loki:
+    image: grafana/loki:3.5.3
+    profiles: [observability]
+    restart: unless-stopped
+    command: ["-config.file=/etc/loki/warren.yml"]
+    volumes:
+      - ./deploy/docker/loki.yml:/etc/loki/warren.yml:ro
+      - loki:/loki
+
 volumes:
+  loki:
   secrets:
   rabbitmq:
   postgres:

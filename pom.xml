@@ -38,6 +38,7 @@
         <module>extras/websocket</module>
         <module>extras/kubernetes</module>
         <module>extras/registry</module>
+        <module>extras/logs</module>
         <module>extras/settings</module>
         <module>extras/webhooks</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
@@ -99,6 +100,8 @@
         <logstash-logback-encoder.version>8.1</logstash-logback-encoder.version>
         <nullaway.version>0.14.4</nullaway.version>
         <opentelemetry.version>1.62.0</opentelemetry.version>
+        <!-- Later ones need Protobuf 4, which is newer than the platform's. -->
+        <opentelemetry-proto.version>1.3.2-alpha</opentelemetry-proto.version>
         <perf-test.version>2.22.1</perf-test.version>
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
@@ -170,6 +173,11 @@
                 <groupId>org.hdrhistogram</groupId>
                 <artifactId>HdrHistogram</artifactId>
                 <version>${hdrhistogram.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry.proto</groupId>
+                <artifactId>opentelemetry-proto</artifactId>
+                <version>${opentelemetry-proto.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.stripe</groupId>
@@ -361,6 +369,11 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-spring-boot</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-logs</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

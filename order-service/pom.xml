@@ -38,6 +38,13 @@
             <groupId>dev.warren</groupId>
             <artifactId>warren-websocket</artifactId>
             <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-logs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-settings</artifactId>
         </dependency>
         <dependency>

@@ -26,6 +26,10 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
+            <artifactId>warren-logs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-settings</artifactId>
         </dependency>
         <dependency>

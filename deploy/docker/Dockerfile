@@ -7,7 +7,8 @@ RUN ./mvnw -B -ntp -q -P '!format' -pl '!warren-spring-boot' package -Dmaven.tes
 # Our own libraries change with every build, those of others seldom: a layer for each.
 RUN for target in */target tools/*/target; do \
       mkdir -p "$target/own" && \
-      for module in */target extras/*/target tools/*/target; do \
+      find "$target/lib" -name "warren-*.jar" -exec mv {} "$target/own/" \; ; \
+      for module in */target tools/*/target; do \
         find "$target/lib" -name "$(basename "${module%/target}")-[0-9]*.jar" -exec mv {} "$target/own/" \; ; \
       done; \
     done

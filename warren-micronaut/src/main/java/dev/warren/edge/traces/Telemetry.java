@@ -34,7 +34,7 @@ final class Telemetry {
 
         @Override
         public void close() {
-            sdk.getSdkTracerProvider().shutdown().join(AT_STOP_SECONDS, TimeUnit.SECONDS);
+            sdk.shutdown().join(AT_STOP_SECONDS, TimeUnit.SECONDS);
         }
     }
 
