@@ -58,8 +58,11 @@ final class Answers {
     }
 
     /** More than its route lets pass. */
-    static MutableHttpResponse<?> tooMany() {
-        return HttpResponse.status(HttpStatus.TOO_MANY_REQUESTS).header(HttpHeaders.RETRY_AFTER, "1");
+    static ProblemException tooMany() {
+        return new ProblemException(
+                HttpStatus.TOO_MANY_REQUESTS,
+                "TOO_MANY_REQUESTS",
+                "this route has passed as many requests as it may: try again in a second");
     }
 
     static ProblemException tooLarge(long most) {

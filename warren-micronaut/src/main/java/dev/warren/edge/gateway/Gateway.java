@@ -35,7 +35,7 @@ final class Gateway {
         Timer.Sample begun = Timer.start(meters);
         String service = target.service();
         if (!target.rule().letsPass()) {
-            return CompletableFuture.completedFuture(Answers.tooMany());
+            return CompletableFuture.failedFuture(Answers.tooMany());
         }
         if (!breakers.letPass(service)) {
             begun.stop(timer(service, Outcome.UNAVAILABLE));

@@ -7,9 +7,11 @@ import static io.netty.handler.codec.http.HttpHeaderValues.WEBSOCKET;
 
 import dev.warren.edge.gateway.Targets.Target;
 import dev.warren.messaging.registry.Instance;
+import io.micronaut.core.convert.ConversionService;
 import io.micronaut.http.ByteBodyHttpResponse;
 import io.micronaut.http.ByteBodyHttpResponseWrapper;
 import io.micronaut.http.MutableHttpRequest;
+import io.micronaut.http.netty.NettyHttpHeaders;
 import io.micronaut.http.netty.body.NettyByteBodyFactory;
 import io.micronaut.http.netty.channel.ChannelPipelineCustomizer;
 import io.micronaut.http.server.netty.NettyHttpRequest;
@@ -40,10 +42,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -291,8 +295,15 @@ final class Tunnel extends ChannelDuplexHandler {
             // What the frames are compressed with is agreed between the two ends.
             caller().pipeline().remove(WebSocketServerCompressionHandler.class);
             caller().pipeline().remove(SERVER);
+            var passed = new NettyHttpHeaders();
+            Headers.pass(new NettyHttpHeaders(response.headers(), ConversionService.SHARED), passed, Set.of());
+            boolean isChunked = HttpUtil.isTransferEncodingChunked(response);
+            response.headers()
+                    .set(passed.getNettyHeaders())
+                    .set(CONNECTION, isSwitched ? UPGRADE : CLOSE)
+                    .set(UPGRADE, isSwitched ? List.of(WEBSOCKET) : List.of());
+            HttpUtil.setTransferEncodingChunked(response, isChunked);
             told.forEach(response.headers()::set);
-            response.headers().set(CONNECTION, isSwitched ? UPGRADE : CLOSE).remove("Keep-Alive");
             caller().writeAndFlush(response.setProtocolVersion(head.protocolVersion()));
             answer.complete(ByteBodyHttpResponseWrapper.wrap(
                     io.micronaut.http.HttpResponse.status(response.status().code(), ""), NettyByteBodyFactory.empty()));

@@ -216,7 +216,8 @@ class RulesTest {
     void a_websocket_passes_both_ways_until_its_caller_leaves() throws Exception {
         var echoed = new CompletableFuture<Long>();
         storage(connection -> {
-            Posed.says("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\nhello ")
+            Posed.says(
+                            "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: x\r\n\r\nhello ")
                     .meet(connection);
             echoed.complete(connection.getInputStream().transferTo(connection.getOutputStream()));
         });

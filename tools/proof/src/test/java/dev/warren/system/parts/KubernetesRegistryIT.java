@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "it needs kube-apiserver and etcd")
 class KubernetesRegistryIT extends RegistryContract {
 
-    static final String PROGRAMS = "warren.kubernetes-programs";
+    static final String PROGRAMS = "warren.control-plane";
 
     @TempDir
     Path folder;
