@@ -107,7 +107,7 @@ final class Handlers
             var trace = Objects.requireNonNull(steps.get(received.key()), "it was saved before");
             var step = new Step(transaction, received.eventId(), trace);
             current = step;
-            try {
+            try (var inTrace = Traces.span(trace).makeCurrent()) {
                 Objects.requireNonNull(handlers.get(event.getClass()), "only events with a handler are consumed")
                         .handle(event, step);
             } finally {

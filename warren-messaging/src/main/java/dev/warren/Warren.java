@@ -12,7 +12,6 @@ import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
-import io.opentelemetry.api.trace.Span;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -142,7 +141,7 @@ public final class Warren implements AutoCloseable {
         if (handler != null) {
             handler.publish(event);
         } else {
-            var step = Traces.next(Span.current().getSpanContext());
+            var step = Traces.next(Traces.current());
             publisher.follow(publisher.store(transaction, event, null, step));
         }
     }
@@ -163,7 +162,7 @@ public final class Warren implements AutoCloseable {
                         publisher.newId(),
                         event,
                         null,
-                        Traces.next(Span.current().getSpanContext()));
+                        Traces.next(Traces.current()));
     }
 
     /**

@@ -65,7 +65,8 @@ public interface States<K, S, I> {
      * A state before and after a batch.
      *
      * @param before null when the aggregate is new
-     * @param step the {@code traceparent} of the last step that has changed it; null if there is none
+     * @param step the {@code traceparent} of the last step that has changed it, followed by its baggage and {@code tracestate} if it has any: up
+     *     to 9,000 characters; null if there is none
      */
     record Change<S>(@Nullable S before, S after, @Nullable String step) {
 

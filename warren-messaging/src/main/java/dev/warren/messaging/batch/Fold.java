@@ -236,7 +236,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     .map(entry -> new Change<>(
                             before.get(entry.getKey()),
                             entry.getValue(),
-                            Traces.header(
+                            Traces.stored(
                                     Objects.requireNonNull(steps.get(entry.getKey()), "a state changes in a step"))))
                     .toList();
         }

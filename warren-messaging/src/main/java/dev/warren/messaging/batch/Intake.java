@@ -6,9 +6,9 @@ import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
-import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,7 +81,7 @@ final class Intake<I, S> implements Commands<I, S> {
 
     private CompletableFuture<S> take(I input) {
         var answer = new CompletableFuture<S>();
-        var span = machine.tracing().deciding(input, Span.current().getSpanContext());
+        var span = machine.tracing().deciding(input, Traces.current());
         var command = new Arrival.Command<>(input, answer, span);
         if (outbox.isFull()) {
             var reason = "%s messages wait for the broker, the most that messaging.outbox.capacity allows";

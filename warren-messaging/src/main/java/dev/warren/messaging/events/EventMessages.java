@@ -86,7 +86,7 @@ public final class EventMessages<E> {
         if (causation != null) {
             headers.put(PREFIX + "causationid", causation.toString());
         }
-        headers.put(Traces.HEADER, Traces.header(trace));
+        Traces.write(trace, headers::put);
         var properties = new BasicProperties.Builder()
                 .messageId(id.toString())
                 .type(type)

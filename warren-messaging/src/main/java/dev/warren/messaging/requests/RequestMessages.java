@@ -5,6 +5,7 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -54,6 +55,8 @@ final class RequestMessages {
     static BasicProperties question(
             String id, String type, String replyTo, Format format, Duration timeAllowed, SpanContext trace) {
         String millis = Long.toString(timeAllowed.toMillis());
+        var headers = new HashMap<String, Object>(Map.of(ACCEPT, format.mediaType(), TIME_ALLOWED, millis));
+        Traces.write(trace, headers::put);
         return new BasicProperties.Builder()
                 .messageId(id)
                 .correlationId(id)
@@ -62,7 +65,7 @@ final class RequestMessages {
                 .contentType(format.mediaType())
                 .expiration(millis)
                 .deliveryMode(TRANSIENT)
-                .headers(Map.of(ACCEPT, format.mediaType(), TIME_ALLOWED, millis, Traces.HEADER, Traces.header(trace)))
+                .headers(headers)
                 .build();
     }
 

@@ -8,6 +8,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestMessages.Refusal;
@@ -108,7 +109,7 @@ public final class Requests implements AutoCloseable {
      */
     public <Q, A> CompletableFuture<A> ask(Request<Q, A> request, Q question, Duration deadline, Format format) {
         var timing = Timer.start();
-        Span span = tracing.asking(request.name(), Span.current().getSpanContext());
+        Span span = tracing.asking(request.name(), Traces.current());
         CompletableFuture<A> answer = send(request, question, deadline, format, span.getSpanContext());
         answer.whenComplete((it, failure) -> {
             timing.stop(timer(request.name(), failure));

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
@@ -45,11 +46,13 @@ public final class Tracing {
     public Span begin(SpanKind kind, String name, SpanContext parent) {
         Span span = tracer.spanBuilder(name)
                 .setSpanKind(kind)
-                .setParent(Context.root().with(Span.wrap(parent)))
+                .setParent(Context.root().with(Traces.span(parent)))
                 .startSpan();
         SpanContext own = span.getSpanContext();
         // Where there is no SDK, nothing comes back, or the parent.
-        return own.isValid() && !own.getSpanId().equals(parent.getSpanId()) ? span : Span.wrap(Traces.next(parent));
+        return own.isValid() && !own.getSpanId().equals(parent.getSpanId())
+                ? Traces.inheriting(span, parent)
+                : Traces.span(Traces.next(parent));
     }
 
     /** A decision about something that came from within the service: a command, a result, a passed deadline. */
@@ -104,7 +107,10 @@ public final class Tracing {
 
     /** A question to another service, until its answer comes. */
     public Span asking(String type, SpanContext parent) {
-        Span span = begin(SpanKind.CLIENT, "ask " + type, parent);
+        String destination = Definitions.REQUESTS + ":" + type;
+        Span span = begin(SpanKind.CLIENT, "ask " + destination, parent);
+        span.setAttribute("messaging.destination.name", destination);
+        span.setAttribute("messaging.rabbitmq.destination.routing_key", type);
         span.setAttribute("messaging.system", "rabbitmq");
         span.setAttribute("messaging.operation.name", "ask");
         span.setAttribute("messaging.operation.type", "send");

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
-import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.baggage.Baggage;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TraceIT {
@@ -13,9 +15,18 @@ class TraceIT {
     @Test
     void a_trace_goes_on_in_what_is_said_even_through_the_table_and_names_its_cause() throws Exception {
         var tally = TallyWorld.aTally();
-        var trace = Traces.next(SpanContext.getInvalid());
+        var trace = Traces.read(Map.of(
+                "traceparent",
+                "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00",
+                "tracestate",
+                "a=1,b=2",
+                "baggage",
+                "number=7")::get);
+        var setup = TallyService.Setup.usual()
+                .with(effect -> new TallyInput.NumberFound(
+                        effect.tally(), Integer.parseInt(Baggage.current().getEntryValue("number"))));
         try (var world = new TallyWorld();
-                var service = world.service().start().awaitWorking()) {
+                var service = world.service(setup).start().awaitWorking()) {
             world.unbindWitness();
             Message message = world.asked(tally, 3, trace);
             world.publish(message);
@@ -28,6 +39,17 @@ class TraceIT {
             assertThat(continued.getSpanId()).isNotEqualTo(trace.getSpanId());
             assertThat(said.header("cloudEvents:causationid"))
                     .isEqualTo(message.id().toString());
+
+            try (var inTrace = Traces.span(trace).makeCurrent()) {
+                service.command(new TallyInput.AddUnknown(tally));
+            }
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> world.totals(tally).contains(3L + 7));
+            assertThat(world.witness.about(tally)).allSatisfy(it -> {
+                assertThat(it.header("baggage")).isEqualTo("number=7");
+                assertThat(it.header("tracestate")).contains("a=1,b=2");
+                assertThat(it.header("traceparent")).endsWith("-00");
+            });
         }
     }
 }

@@ -134,4 +134,15 @@ class TracingTest {
         assertThat(second.getTraceId()).isEqualTo(first.getTraceId());
         assertThat(second.getSpanId()).isNotEqualTo(first.getSpanId());
     }
+
+    @Test
+    void a_question_names_its_destination_and_records_no_baggage() {
+        tracing.asking("user.lookup.v1", Traces.read(Map.of("baggage", "tenant=acme")::get))
+                .end();
+
+        assertThat(only().getName())
+                .endsWith(":user.lookup.v1")
+                .isEqualTo("ask " + attribute(only(), "messaging.destination.name"));
+        assertThat(only().toString()).doesNotContain("acme");
+    }
 }

@@ -89,8 +89,8 @@ final class Telemetry {
         String exporter = config.getString(EXPORTER, hasCollector ? "otlp" : NONE);
         said.put(EXPORTER, exporter);
         if (!isKept && exporter.equals(NONE) && config.getString(SAMPLER) == null) {
-            // Nobody would ever see a span.
-            said.put(SAMPLER, "always_off");
+            // Nobody would see a span of ours; what a caller has sampled stays so for the next service.
+            said.put(SAMPLER, "parentbased_always_off");
         }
         return said;
     }

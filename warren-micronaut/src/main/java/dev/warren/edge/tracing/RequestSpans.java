@@ -14,6 +14,7 @@ import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The spans of requests, in the caller's trace if it names one. They say which operation was asked for and never the path itself, as anything
@@ -25,6 +26,8 @@ final class RequestSpans {
 
     private static final AttributeKey<String> METHOD = AttributeKey.stringKey("http.request.method");
     private static final AttributeKey<String> ROUTE = AttributeKey.stringKey("http.route");
+    private static final AttributeKey<String> SCHEME = AttributeKey.stringKey("url.scheme");
+    private static final AttributeKey<String> PATH = AttributeKey.stringKey("url.path");
     private static final AttributeKey<Long> STATUS = AttributeKey.longKey("http.response.status_code");
 
     private static final String PASSED_ON = "/services/";
@@ -38,15 +41,18 @@ final class RequestSpans {
 
     /** Begins the span of a request; to be ended by {@link #end}. */
     Span begin(HttpRequest<?> request) {
-        SpanContext caller = Traces.parse(request.getHeaders().get(Traces.HEADER));
+        SpanContext caller = Traces.read(name -> header(request, name));
         if (isOfTheEdge(request)) {
-            return Span.wrap(Traces.next(caller));
+            return Traces.span(Traces.next(caller));
         }
-        String method = request.getMethod() == HttpMethod.CUSTOM ? "HTTP" : request.getMethodName();
+        boolean isCustom = request.getMethod() == HttpMethod.CUSTOM;
+        String method = isCustom ? "HTTP" : request.getMethodName();
         Optional<String> route = RequestContext.operationOf(request);
         Span span = tracing.begin(
                 SpanKind.SERVER, route.map(it -> method + " " + it).orElse(method), caller);
-        span.setAttribute(METHOD, method);
+        span.setAttribute(METHOD, isCustom ? "_OTHER" : method);
+        span.setAttribute(SCHEME, request.isSecure() ? "https" : "http");
+        span.setAttribute(PATH, route.orElse("REDACTED"));
         route.ifPresent(it -> span.setAttribute(ROUTE, it));
         return span;
     }
@@ -64,5 +70,13 @@ final class RequestSpans {
         return RouteAttributes.getRouteMatch(request).orElse(null) instanceof MethodBasedRouteMatch<?, ?> operation
                 ? EveryEdge.has(operation.getDeclaringType())
                 : request.getPath().startsWith(PASSED_ON);
+    }
+
+    /** A list may come in several lines. */
+    private static @Nullable String header(HttpRequest<?> request, String name) {
+        String first = request.getHeaders().get(name);
+        return first == null || name.equals(Traces.HEADER)
+                ? first
+                : String.join(",", request.getHeaders().getAll(name));
     }
 }

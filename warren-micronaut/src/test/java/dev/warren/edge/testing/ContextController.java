@@ -4,6 +4,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,6 +30,7 @@ class ContextController {
         seen.put("span_trace_id", Span.current().getSpanContext().getTraceId());
         seen.put("span_id", Span.current().getSpanContext().getSpanId());
         seen.put("virtual", String.valueOf(Thread.currentThread().isVirtual()));
+        Baggage.current().forEach((name, entry) -> seen.put(name, entry.getValue()));
         return seen;
     }
 }

@@ -75,6 +75,7 @@ class TracesTest {
         JsonNode own = trace.path("spans").path(1);
         assertThat(own.path("parentSpanId").asText()).isEqualTo(CALLER);
         assertThat(own.path("kind").asText()).isEqualTo("SERVER");
+        assertThat(own.at("/attributes/url.scheme").asText()).isEqualTo("http");
         assertThat(own.at("/attributes/http.response.status_code").asText()).isEqualTo("200");
         assertThat(trace.path("missing"))
                 .extracting(it ->

@@ -83,4 +83,15 @@ class RequestContextTest {
     void a_path_that_leads_nowhere_has_a_request_id_too() {
         assertThat(caller.get("/nowhere").header("X-Request-Id")).hasSize(36);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/context/event-loop", "/context/blocking"})
+    void baggage_of_several_lines_is_around_the_code_of_its_request_only(String path) {
+        JsonNode seen = caller.get(path, "baggage", "tenant=a%20b", "baggage", "plan=gold")
+                .json();
+
+        assertThat(seen.path("tenant").asText()).isEqualTo("a b");
+        assertThat(seen.path("plan").asText()).isEqualTo("gold");
+        assertThat(caller.get(path).json().has("tenant")).isFalse();
+    }
 }

@@ -79,7 +79,7 @@ class TracesIT {
         JsonNode trace = trace(caller);
         assertThat(trace.get("missing")).isEmpty();
         assertThat(hops(caller)).noneMatch(hop -> hop.startsWith("? >"));
-        assertThat(trace.toString()).doesNotContain(NAME, ADDRESS, "Wilhelmina");
+        assertThat(trace.toString()).doesNotContain(NAME, ADDRESS, "Wilhelmina", "acme");
 
         var committed = trace.get("spans")
                 .valueStream()
@@ -170,7 +170,7 @@ class TracesIT {
         return edge.post(
                         "/orders",
                         Orders.order(user, "book", 1, "12.50", "pm_card_visa"),
-                        Map.of("traceparent", Traces.header(caller)))
+                        Map.of("traceparent", Traces.header(caller), "baggage", "tenant=acme"))
                 .expect(202)
                 .get("id")
                 .asText();
