@@ -30,6 +30,7 @@
         <module>warren-testkit</module>
         <module>warren-messaging</module>
         <module>warren-simulation</module>
+        <module>extras/protobuf</module>
         <module>messaging</module>
         <module>warren-spring-boot</module>
         <module>warren-micronaut</module>
@@ -106,12 +107,14 @@
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
         <progressbar.version>0.10.1</progressbar.version>
+        <protobuf.version>4.36.2</protobuf.version>
         <resilience4j.version>2.4.0</resilience4j.version>
         <swagger-annotations.version>2.2.39</swagger-annotations.version>
         <swagger-ui.version>5.32.0</swagger-ui.version>
         <testcontainers.version>2.0.5</testcontainers.version>
         <uuid-generator.version>5.1.0</uuid-generator.version>
         <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
+        <wire.version>5.3.1</wire.version>
         <xchart.version>4.0.3</xchart.version>
     </properties>
 
@@ -122,6 +125,11 @@
                 <groupId>com.rabbitmq</groupId>
                 <artifactId>amqp-client</artifactId>
                 <version>${amqp-client.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-java</artifactId>
+                <version>${protobuf.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.testcontainers</groupId>
@@ -334,6 +342,11 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-simulation</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-protobuf</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

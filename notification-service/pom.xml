@@ -26,6 +26,11 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
+            <artifactId>warren-protobuf</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-logs</artifactId>
         </dependency>
         <dependency>

@@ -36,6 +36,10 @@
         </dependency>
         <dependency>
             <groupId>dev.warren</groupId>
+            <artifactId>warren-protobuf</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-settings</artifactId>
         </dependency>
         <dependency>

@@ -7,6 +7,7 @@ info:
     order-service is the front door. `/services`, `/traces`, `/dead-letters` and the paths under *Management* are at every service, each about the
     instance that is asked. Errors are problems (RFC 9457): programs decide by `code`.
     A method that a path does not have is answered 405 with those that it has in `Allow`.
+    Wherever a body is `application/json` it may be `application/cbor`, by `Content-Type` and `Accept`.
   version: 1.0.0
   license:
     name: Apache-2.0
@@ -2710,7 +2711,7 @@ components:
           type:
             - string
             - "null"
-          description: "the message as text, or null if it is none; of a large one the first 64 KiB"
+          description: "the message as text (CBOR and Protobuf as JSON), or null if it is none; of a large one the first 64 KiB"
         bodyBase64:
           type:
             - string

@@ -4,7 +4,6 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
@@ -73,13 +72,13 @@ final class Publisher implements AutoCloseable {
      * @param relay takes over what is committed; never blocks
      */
     Publisher(
-            Participant participant,
+            EventMessages<Object> messages,
             Contract<Object> contract,
             DataSource database,
             Clock clock,
             Duration claimAge,
             Consumer<List<Message>> relay) {
-        this.messages = new EventMessages<>(participant, contract);
+        this.messages = messages;
         this.contract = contract;
         this.database = database;
         this.clock = clock;

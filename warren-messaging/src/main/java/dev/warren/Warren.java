@@ -3,9 +3,10 @@ package dev.warren;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.registry.Registry;
@@ -61,13 +62,13 @@ public final class Warren implements AutoCloseable {
         this.surroundings = surroundings;
         messaging = new Messaging(settings, surroundings);
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var claimAge = Settings.read(OutboxConfiguration.class, settings).claimAge();
+        var configuration = Settings.read(MessagingConfiguration.class, settings);
         publisher = new Publisher(
-                service.participant(),
+                new EventMessages<>(service.participant(), service.contract(), configuration.encoding()),
                 service.contract(),
                 surroundings.database(),
                 surroundings.clock(),
-                claimAge,
+                configuration.outbox().claimAge(),
                 relay);
         handling = new Handlers(service.handlers, service.retries, publisher, relay);
         repeats = new Repeats(service.name, service.repeats, publisher, surroundings.database(), surroundings.clock());
@@ -156,13 +157,7 @@ public final class Warren implements AutoCloseable {
         var handler = handling.handling(transaction);
         return handler != null
                 ? handler.publishAt(due, event)
-                : publisher.storeUntil(
-                        due,
-                        transaction,
-                        publisher.newId(),
-                        event,
-                        null,
-                        Traces.next(Traces.current()));
+                : publisher.storeUntil(due, transaction, publisher.newId(), event, null, Traces.next(Traces.current()));
     }
 
     /**

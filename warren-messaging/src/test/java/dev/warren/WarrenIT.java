@@ -15,6 +15,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.baggage.Baggage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,6 +43,7 @@ class WarrenIT {
 
     private static final BlockingQueue<ParcelSent> SENT = new LinkedBlockingQueue<>();
 
+    private static volatile String tenant;
     private static TestVhost vhost;
     private static DataSource orders;
     private static DataSource parcels;
@@ -64,12 +66,14 @@ class WarrenIT {
                             "update orders set parcel = ? where id = ?",
                             parcel.item(),
                             parcel.order());
+                    tenant = Baggage.current().getEntryValue("tenant");
                     SENT.add(parcel);
                 })
                 .start();
         dispatch = service("dispatch", parcels)
                 .transactions(WarrenIT::inTransaction)
                 .set("messaging.topology.journal", false)
+                .set("messaging.encoding", "cbor")
                 .publishes(ParcelSent.class)
                 .on(OrderPlaced.class, (order, transaction) -> pack(order))
                 .start();
@@ -244,6 +248,19 @@ class WarrenIT {
                 .hasMessage("there is no setting messaging.batchsize");
         assertThatThrownBy(() -> service("shop", orders).set("messaging.batch-size", "many"))
                 .hasMessage("messaging.batch-size takes Integer but was many");
+    }
+
+    @Test
+    void baggage_goes_from_a_publisher_through_one_handler_to_the_next() throws Exception {
+        try (var withBaggage = Baggage.builder().put("tenant", "acme").build().makeCurrent()) {
+            place("suitcase");
+        }
+        assertThat(sent().item()).isEqualTo("suitcase");
+        assertThat(tenant).isEqualTo("acme");
+
+        place("handbag");
+        assertThat(sent().item()).isEqualTo("handbag");
+        assertThat(tenant).isNull();
     }
 
     private static void place(String item) throws SQLException {

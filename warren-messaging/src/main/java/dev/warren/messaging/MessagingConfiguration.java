@@ -1,5 +1,6 @@
 package dev.warren.messaging;
 
+import dev.warren.messaging.encoding.Encodings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,42 @@ public record MessagingConfiguration(
 
         OutboxConfiguration outbox,
         RegistryConfiguration registry,
-        MigrationsConfiguration migrations) {
+        MigrationsConfiguration migrations,
+
+        @Setting(
+                usual = "json",
+                meaning = "how events are published: `json`, `cbor` or `protobuf`; they are consumed in any of these")
+        String encoding) {
+
+    /** Publishes JSON. */
+    public MessagingConfiguration(
+            int batchSize,
+            int prefetch,
+            Duration deadlineInterval,
+            int effectConcurrency,
+            int effectBacklog,
+            Duration probeInterval,
+            Duration bindingsInterval,
+            List<String> versions,
+            List<URI> managementUri,
+            OutboxConfiguration outbox,
+            RegistryConfiguration registry,
+            MigrationsConfiguration migrations) {
+        this(
+                batchSize,
+                prefetch,
+                deadlineInterval,
+                effectConcurrency,
+                effectBacklog,
+                probeInterval,
+                bindingsInterval,
+                versions,
+                managementUri,
+                outbox,
+                registry,
+                migrations,
+                "json");
+    }
 
     /** Lists are null where nobody has set them. */
     public MessagingConfiguration {
@@ -56,6 +92,7 @@ public record MessagingConfiguration(
         Settings.between("messaging.probe-interval", probeInterval, Duration.ofMillis(10), Duration.ofMinutes(5));
         Settings.between("messaging.deadline-interval", deadlineInterval, Duration.ofMillis(10), Duration.ofMinutes(1));
         Settings.between("messaging.bindings-interval", bindingsInterval, Duration.ofMillis(100), Duration.ofHours(1));
+        Encodings.named(encoding);
     }
 
     @Setting.Group(name = "messaging.outbox", meaning = "Settings of the outbox, under `messaging.outbox`.")

@@ -84,8 +84,8 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be said */
     public BatchLoop(Service<E, K, S, I, F> service, MessagingConfiguration configuration, Surroundings surroundings) {
         this.service = service;
-        this.messages =
-                new EventMessages<>(service.participant(), service.contract().saying(configuration.versions()));
+        this.messages = new EventMessages<>(
+                service.participant(), service.contract().saying(configuration.versions()), configuration.encoding());
         this.database = surroundings.database();
         this.outgoing = surroundings.outgoing();
         this.machine = surroundings.machine();

@@ -5,6 +5,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.retry.FailedMessages;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -72,6 +73,29 @@ public record DeadLetter(
                 properties,
                 delivery.body(),
                 delivery.body().length);
+    }
+
+    /** For people: with its body as JSON, if all of it is here in another encoding and can be read. The properties stay as they came. */
+    public DeadLetter readable() {
+        if (body.length != bodySize || MessageSize.wholeBody(properties).isPresent()) {
+            return this;
+        }
+        return Encodings.asJson(properties, body)
+                .map(json -> new DeadLetter(
+                        id,
+                        messageId,
+                        type,
+                        reason,
+                        handler,
+                        attempts,
+                        firstFailedAt,
+                        lastFailedAt,
+                        status,
+                        version,
+                        properties,
+                        json,
+                        json.length))
+                .orElse(this);
     }
 
     private static String text(@Nullable Object value, String otherwise) {

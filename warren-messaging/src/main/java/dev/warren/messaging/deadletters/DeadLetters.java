@@ -99,7 +99,7 @@ public final class DeadLetters implements AutoCloseable {
         Sql.transact(database, transaction -> {
             erasures.holdOff(transaction);
             for (Delivery delivery : deliveries) {
-                var letter = DeadLetter.of(delivery, now());
+                var letter = DeadLetter.of(Erasures.searchable(delivery), now());
                 byte[] properties = WireProperties.write(letter.properties());
                 if (!erasures.mustForget(
                         transaction, letter.messageId(), letter.type(), properties, letter.body(), now())) {

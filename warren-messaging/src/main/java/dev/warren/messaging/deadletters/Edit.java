@@ -1,8 +1,11 @@
 package dev.warren.messaging.deadletters;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.encoding.Encodings;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +36,20 @@ public record Edit(
         return before.builder()
                 .messageId(messageId.orElse(before.getMessageId()))
                 .type(type.orElse(before.getType()))
-                .contentType(contentType.orElse(before.getContentType()))
+                .contentType(
+                        contentType.orElseGet(() -> becomesJson(before) ? Encodings.JSON : before.getContentType()))
                 .headers(after)
                 .build();
+    }
+
+    /** A body in another encoding is shown as JSON, and so it is corrected. */
+    private boolean becomesJson(BasicProperties before) {
+        try {
+            return body.isPresent()
+                    && Encodings.of(before.getContentType()).isPresent()
+                    && new ObjectMapper().readTree(body.get()).isObject();
+        } catch (IOException noJson) {
+            return false;
+        }
     }
 }

@@ -2,14 +2,16 @@ package dev.warren.messaging.erasure;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.encoding.Encodings;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -87,16 +89,36 @@ public record Erasures(Privacy privacy) {
         if (privacy.erasedBy().isEmpty() || type != null && privacy.isImpersonal(type)) {
             return false;
         }
+        var named = ids(properties, body);
+        UUID letter = Generators.timeBasedEpochGenerator().generate();
+        String erasedBy = privacy.erasedBy().orElseThrow();
+        return Sql.update(transaction, NOT_KEPT, letter, messageId, erasedBy, now, Sql.ids(named)) > 0;
+    }
+
+    /** A message as it is to be kept: as it came, or as JSON if its encoding hides an id from an erasure, as CBOR's strings in chunks do. */
+    public static Delivery searchable(Delivery delivery) {
+        return Encodings.asJson(delivery.properties(), delivery.body())
+                .filter(json -> !ids(delivery.body()).containsAll(ids(json)))
+                .map(json -> new Delivery(
+                        delivery.channel(),
+                        delivery.envelope(),
+                        delivery.properties()
+                                .builder()
+                                .contentType(Encodings.JSON)
+                                .build(),
+                        json))
+                .orElse(delivery);
+    }
+
+    private static Set<UUID> ids(byte[]... parts) {
         var named = new HashSet<UUID>();
-        for (byte[] part : List.of(properties, body)) {
+        for (byte[] part : parts) {
             // Its stream of results would copy the text.
             for (var match = ID.matcher(new Latin1(part, 0, part.length)); match.find(); ) {
                 named.add(UUID.fromString(match.group()));
             }
         }
-        UUID letter = Generators.timeBasedEpochGenerator().generate();
-        String erasedBy = privacy.erasedBy().orElseThrow();
-        return Sql.update(transaction, NOT_KEPT, letter, messageId, erasedBy, now, Sql.ids(named)) > 0;
+        return named;
     }
 
     /** Every byte is a character here, so that nothing is lost in what is no text, and nothing is copied of what is large. */

@@ -7,6 +7,8 @@ import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.Encoding;
+import dev.warren.messaging.encoding.Encodings;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
@@ -34,11 +36,27 @@ public final class EventMessages<E> {
     private final Participant participant;
     private final Contract<E> contract;
     private final String source;
+    private final @Nullable Encoding encoding;
 
+    /** Writes JSON. */
     public EventMessages(Participant participant, Contract<E> contract) {
+        this(participant, contract, "json");
+    }
+
+    /**
+     * @param encoding in which events are written, as {@code messaging.encoding} names it; they are read in any
+     * @throws IllegalArgumentException if there is no such encoding, or the participant's events cannot be written in it
+     */
+    public EventMessages(Participant participant, Contract<E> contract, String encoding) {
         this.participant = participant;
         this.contract = contract;
         this.source = "/" + participant.name();
+        this.encoding = Encodings.named(encoding).orElse(null);
+        if (this.encoding != null) {
+            contract.types().stream()
+                    .filter(type -> type.startsWith(participant.noun() + "."))
+                    .forEach(this.encoding::require);
+        }
     }
 
     /**
@@ -90,15 +108,16 @@ public final class EventMessages<E> {
         var properties = new BasicProperties.Builder()
                 .messageId(id.toString())
                 .type(type)
-                .contentType(ReceivedEvents.JSON)
+                .contentType(encoding == null ? ReceivedEvents.JSON : encoding.mediaType())
                 .timestamp(Date.from(said.at()))
                 .appId(participant.name())
                 .correlationId(correlation)
                 .deliveryMode(PERSISTENT)
                 .headers(headers)
                 .build();
+        byte[] json = contract.write().apply(type, event);
         return new Message(
-                id, participant.exchange(), type, properties, contract.write().apply(type, event));
+                id, participant.exchange(), type, properties, encoding == null ? json : encoding.fromJson(type, json));
     }
 
     /**
@@ -165,9 +184,10 @@ public final class EventMessages<E> {
                                     .map(Participant.Binding::routingKey)
                                     .toList()));
         }
+        event = inJson(event);
         if (!ReceivedEvents.isJson(event.getDataContentType())) {
             throw new UnreadableMessageException(
-                    "content_type must be application/json but was " + event.getDataContentType());
+                    "content_type must be %s but was %s".formatted(Encodings.inWords(), event.getDataContentType()));
         }
         try {
             return new Heard(
@@ -204,6 +224,26 @@ public final class EventMessages<E> {
                 : CloudEventBuilder.v1(event)
                         .withExtension(Traces.HEADER, trace)
                         .build();
+    }
+
+    /**
+     * The same event with its data as JSON, if that is in another encoding that is known.
+     *
+     * @throws UnreadableMessageException if the data is not what its content type says
+     */
+    public static CloudEvent inJson(CloudEvent event) {
+        var sentAs = Encodings.of(event.getDataContentType());
+        if (sentAs.isEmpty()) {
+            return event;
+        }
+        try {
+            return CloudEventBuilder.v1(event)
+                    .withData(ReceivedEvents.JSON, sentAs.get().toJson(event.getType(), data(event)))
+                    .build();
+        } catch (IllegalArgumentException e) {
+            // Without its cause, whose words may quote the body.
+            throw new UnreadableMessageException(String.valueOf(e.getMessage()));
+        }
     }
 
     private static boolean isAnother(String said, @Nullable String property) {

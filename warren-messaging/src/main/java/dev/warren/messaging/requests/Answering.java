@@ -10,6 +10,7 @@ import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestMessages.Received;
@@ -18,6 +19,7 @@ import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.StatusCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -122,7 +124,10 @@ public final class Answering implements AutoCloseable {
         byte[] answer;
         try {
             Format format = wanted(question);
-            answer = formats.write(format, answerTo(question, body));
+            String schema = question.type() + ".answer";
+            // Before the handler does what nobody could be told of.
+            Formats.require(format, schema);
+            answer = formats.write(format, schema, answerTo(question, body));
             properties = RequestMessages.answer(question, format);
         } catch (Exception | Error e) {
             var why = e instanceof RequestException known && known.reason().isAnswered() ? known : failed(question, e);
@@ -139,7 +144,7 @@ public final class Answering implements AutoCloseable {
         return Format.of(question.accept())
                 .orElseThrow(() -> new RequestException(
                         Reason.UNSUPPORTED_CONTENT_TYPE,
-                        "answers are application/json or application/cbor, but another was wanted"));
+                        "answers are %s, but another was wanted".formatted(Encodings.inWords())));
     }
 
     private Object answerTo(Received question, byte[] body) throws Exception {
@@ -156,10 +161,14 @@ public final class Answering implements AutoCloseable {
         Format format = Format.of(question.contentType())
                 .orElseThrow(() -> new RequestException(
                         Reason.UNSUPPORTED_CONTENT_TYPE,
-                        "questions are read as application/json or application/cbor, but this is another"));
+                        "questions are read as %s, but this is another".formatted(Encodings.inWords())));
         Q asked;
         try {
-            asked = formats.read(format, body, answer.request().question());
+            asked = formats.read(
+                    format,
+                    question.type() + ".question",
+                    body,
+                    answer.request().question());
         } catch (UnreadableBodyException e) {
             throw new RequestException(Reason.BAD_REQUEST, "the body " + e.getMessage());
         }
@@ -167,6 +176,9 @@ public final class Answering implements AutoCloseable {
     }
 
     private RequestException failed(Received question, Throwable e) {
+        Span.current()
+                .setStatus(StatusCode.ERROR)
+                .setAttribute("error.type", e.getClass().getSimpleName());
         log.warn("{} of request {} could not be answered", question.type(), question.id(), e);
         return new RequestException(
                 Reason.FAILED, "%s could not answer %s".formatted(participant.name(), question.type()));

@@ -1,5 +1,7 @@
 package dev.warren.messaging.requests;
 
+import dev.warren.messaging.encoding.Encoding;
+import dev.warren.messaging.encoding.Encodings;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** How a body is written; chosen anew for each message. */
 public enum Format {
     JSON("application/json"),
-    CBOR("application/cbor");
+    CBOR("application/cbor"),
+    /** Needs {@code warren-protobuf} and the schemas of the request, on both sides. */
+    PROTOBUF("application/protobuf");
 
     private final String mediaType;
 
@@ -19,10 +23,13 @@ public enum Format {
         return mediaType;
     }
 
-    /** The format of that media type, if it is known. */
+    /** The format of that media type, if this process has it. */
     public static Optional<Format> of(@Nullable String mediaType) {
+        String known = JSON.mediaType.equals(mediaType)
+                ? mediaType
+                : Encodings.of(mediaType).map(Encoding::mediaType).orElse(null);
         return Arrays.stream(values())
-                .filter(format -> format.mediaType.equals(mediaType))
+                .filter(format -> format.mediaType.equals(known))
                 .findFirst();
     }
 }

@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.cfg.MapperBuilder;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.Encoding;
+import dev.warren.messaging.encoding.Encodings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -74,10 +76,53 @@ public final class Formats {
         }
     }
 
+    /** @param schema such as {@code user.lookup.v1.answer}, which only Protobuf needs */
+    public byte[] write(Format format, String schema, Object value) {
+        return format == Format.PROTOBUF
+                ? protobuf(schema).fromJson(schema, write(Format.JSON, value))
+                : write(format, value);
+    }
+
+    /** @param schema such as {@code user.lookup.v1.question}, which only Protobuf needs */
+    public <T> T read(Format format, String schema, byte[] body, Class<T> type) throws UnreadableBodyException {
+        if (format != Format.PROTOBUF) {
+            return read(format, body, type);
+        }
+        try {
+            return read(Format.JSON, protobuf(schema).toJson(schema, body), type);
+        } catch (IllegalArgumentException e) {
+            throw new UnreadableBodyException("cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** @throws RequestException if bodies of this schema cannot be in this format here */
+    static void require(Format format, String schema) {
+        if (format == Format.PROTOBUF) {
+            protobuf(schema);
+        }
+    }
+
+    private static Encoding protobuf(String schema) {
+        try {
+            var protobuf = Encodings.of(Format.PROTOBUF.mediaType())
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            schema + " cannot be Protobuf here: add the dependency warren-protobuf"));
+            protobuf.require(schema);
+            return protobuf;
+        } catch (IllegalArgumentException e) {
+            throw new RequestException(
+                    RequestException.Reason.UNSUPPORTED_CONTENT_TYPE, String.valueOf(e.getMessage()));
+        }
+    }
+
     private ObjectMapper mapper(Format format) {
         return switch (format) {
             case JSON -> json;
             case CBOR -> cbor;
+            case PROTOBUF ->
+                throw new RequestException(
+                        RequestException.Reason.UNSUPPORTED_CONTENT_TYPE,
+                        "this body has no schema, which Protobuf needs: use JSON or CBOR");
         };
     }
 

@@ -126,7 +126,12 @@ public final class Requests implements AutoCloseable {
                     Reason.BROKER_AWAY, "%s was not asked: %s".formatted(request.name(), brokerTrouble())));
         }
         String id = UUID.randomUUID().toString();
-        byte[] body = formats.write(format, question);
+        byte[] body;
+        try {
+            body = formats.write(format, request.name() + ".question", question);
+        } catch (RequestException unsupported) {
+            return CompletableFuture.failedFuture(unsupported);
+        }
         var properties = RequestMessages.question(id, request.name(), open.queue(), format, deadline, trace);
         var answer = outstanding.await(id, request.name(), deadline, open, reply -> read(request, reply));
         // Another thread, because a socket may block where the deadline must not.
@@ -187,7 +192,7 @@ public final class Requests implements AutoCloseable {
             Format format = Format.of(properties.getContentType())
                     .orElseThrow(() -> new UnreadableBodyException(
                             "is of content type %s, which was not asked".formatted(properties.getContentType())));
-            return formats.read(format, reply.body(), request.answer());
+            return formats.read(format, request.name() + ".answer", reply.body(), request.answer());
         } catch (UnreadableBodyException e) {
             throw new RequestException(
                     Reason.UNREADABLE_ANSWER, "the answer to %s %s".formatted(request.name(), e.getMessage()));

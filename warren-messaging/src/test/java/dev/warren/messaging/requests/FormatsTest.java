@@ -27,14 +27,14 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Format.class)
+    @EnumSource(names = {"JSON", "CBOR"})
     void what_is_written_is_read_again(Format format) throws Exception {
         assertThat(formats.read(format, formats.write(format, new Even(4)), Even.class))
                 .isEqualTo(new Even(4));
     }
 
     @ParameterizedTest
-    @EnumSource(Format.class)
+    @EnumSource(names = {"JSON", "CBOR"})
     void both_formats_refuse_the_same(Format format) {
         assertRefused(format, "{\"number\":\"4\"}", "does not fit its type at $.number");
         assertRefused(format, "{\"number\":null}", "does not fit its type at $.number");
@@ -52,7 +52,7 @@ class FormatsTest {
     private static byte[] in(Format format, String json) throws IOException {
         return switch (format) {
             case JSON -> json.getBytes(StandardCharsets.UTF_8);
-            case CBOR -> new CBORMapper().writeValueAsBytes(new JsonMapper().readTree(json));
+            default -> new CBORMapper().writeValueAsBytes(new JsonMapper().readTree(json));
         };
     }
 
@@ -78,5 +78,12 @@ class FormatsTest {
         assertThatThrownBy(
                         () -> formats.read(Format.JSON, "{\"a\":".repeat(10_000).getBytes(), Even.class))
                 .isInstanceOf(UnreadableBodyException.class);
+    }
+
+    @Test
+    void protobuf_without_its_module_says_what_to_add() {
+        assertThat(Format.of("application/protobuf")).isEmpty();
+        assertThatThrownBy(() -> formats.write(Format.PROTOBUF, "a.b.v1.question", new Even(4)))
+                .hasMessageContaining("warren-protobuf");
     }
 }

@@ -10,6 +10,7 @@ import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.RequestsWorld.Asker;
 import dev.warren.messaging.requests.Sum.Total;
+import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;
@@ -70,7 +71,7 @@ class RequestsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Format.class)
+    @EnumSource(names = {"JSON", "CBOR"})
     void a_question_is_answered_in_the_format_in_which_it_was_asked(Format format) throws Exception {
         var asker = world.asker(10);
         world.adder(1, adding("a"));
@@ -87,14 +88,17 @@ class RequestsIT {
         var asker = world.asker(10);
         var heard = new AtomicReference<String>();
         world.adder(1, sum -> {
-            heard.set(MDC.get("trace_id"));
+            heard.set(MDC.get("trace_id") + Baggage.current().getEntryValue("tenant"));
             return new Total(0, "a");
         });
         SpanContext trace = Traces.next(SpanContext.getInvalid());
-        try (var scope = Context.root().with(Span.wrap(trace)).makeCurrent()) {
+        try (var scope = Context.root()
+                .with(Span.wrap(trace))
+                .with(Baggage.builder().put("tenant", "acme").build())
+                .makeCurrent()) {
             ask(asker, 1, LONG).get();
         }
-        assertThat(heard).hasValue(trace.getTraceId());
+        assertThat(heard).hasValue(trace.getTraceId() + "acme");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.warren.edge.caching;
 
+import dev.warren.edge.cbor.Accept;
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
@@ -21,7 +22,7 @@ public final class Conditional {
     public static <T> MutableHttpResponse<T> answer(HttpRequest<?> request, String version, T body) {
         String tag = EntityTags.tag(version);
         boolean isKnown = EntityTags.of(request, HttpHeaders.IF_NONE_MATCH)
-                .filter(known -> known.hasLike(tag))
+                .filter(known -> known.hasLike(Accept.isTranscoded(request) ? Accept.cborTag(tag) : tag))
                 .isPresent();
         MutableHttpResponse<T> answer = isKnown ? HttpResponse.status(HttpStatus.NOT_MODIFIED) : HttpResponse.ok(body);
         return answer.header(HttpHeaders.ETAG, tag);

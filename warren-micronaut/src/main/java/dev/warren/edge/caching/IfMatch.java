@@ -1,5 +1,6 @@
 package dev.warren.edge.caching;
 
+import dev.warren.edge.cbor.Accept;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpHeaders;
@@ -32,7 +33,7 @@ public record IfMatch(Optional<EntityTags> tags) {
         // Strictly a weak tag matches nothing here. But ours tell states, not bytes, and weak they become where a proxy
         // compresses: whoever
         // reads through one would be told for ever to read again.
-        if (tags.isPresent() && !tags.get().hasLike(tag)) {
+        if (tags.isPresent() && !tags.get().hasLike(tag) && !tags.get().hasLike(Accept.cborTag(tag))) {
             throw new ProblemException(
                     HttpStatus.PRECONDITION_FAILED,
                     Codes.PRECONDITION_FAILED,

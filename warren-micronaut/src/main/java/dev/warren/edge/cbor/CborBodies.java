@@ -1,7 +1,7 @@
 package dev.warren.edge.cbor;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import dev.warren.messaging.encoding.Cbor;
 import io.micronaut.core.type.Argument;
 import io.micronaut.core.type.MutableHeaders;
 import io.micronaut.http.HttpHeaders;
@@ -18,14 +18,14 @@ import java.io.OutputStream;
 @Produces(CborBodies.CBOR)
 final class CborBodies implements MessageBodyWriter<Object> {
 
-    static final String CBOR = "application/cbor";
+    static final String CBOR = Cbor.MEDIA_TYPE;
 
     private static final MediaType TYPE = MediaType.of(CBOR);
 
-    private final ObjectMapper cbor;
+    private final ObjectMapper json;
 
     CborBodies(ObjectMapper json) {
-        this.cbor = json.copyWith(new CBORFactory());
+        this.json = json;
     }
 
     @Override
@@ -38,7 +38,8 @@ final class CborBodies implements MessageBodyWriter<Object> {
             Argument<Object> type, MediaType mediaType, Object body, MutableHeaders headers, OutputStream out) {
         headers.set(HttpHeaders.CONTENT_TYPE, TYPE);
         try {
-            cbor.writeValue(out, body);
+            // By way of JSON: asked directly, Jackson writes a UUID as bytes.
+            out.write(Cbor.encode(json.writeValueAsBytes(body)));
         } catch (IOException e) {
             throw new CodecException("an answer cannot be written as CBOR", e);
         }

@@ -1,4 +1,4 @@
-/** Answers in CBOR (RFC 8949) for those who prefer it to JSON; for controllers. */
+/** CBOR (RFC 8949) for callers who prefer it, wherever a controller takes or answers JSON. */
 @NullMarked
 package dev.warren.edge.cbor;
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param contentType as the message says, or null
  * @param correlationId as the message says, or null
  * @param headers as the message has them, names in order
- * @param body the message as text, or null if it is none; of a large one the first 64 KiB
+ * @param body the message as text (CBOR and Protobuf as JSON), or null if it is none; of a large one the first 64 KiB
  * @param bodyBase64 the message as bytes where it is no text, otherwise null; of a large one the first 64 KiB
  * @param bodySize bytes of the message; more than are shown if it is a large one
  * @param deeds what was done about it, oldest first
@@ -83,7 +83,8 @@ record DeadLetterView(
         }
     }
 
-    static DeadLetterView of(DeadLetter letter, List<Audit.Entry> deeds) {
+    static DeadLetterView of(DeadLetter stored, List<Audit.Entry> deeds) {
+        DeadLetter letter = stored.readable();
         String text = text(letter);
         return new DeadLetterView(
                 letter.id(),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.edge.problem.Ids;
+import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.journal.Entry;
 import io.cloudevents.CloudEvent;
@@ -39,7 +40,7 @@ final class FeedEvents {
     /** Empty if it is none that a listener could read. */
     Optional<FeedEvent> of(Entry entry) {
         try {
-            CloudEvent event = entry.event();
+            CloudEvent event = EventMessages.inJson(entry.event());
             JsonNode data = JSON.readTree(
                     event.getData() == null ? new byte[0] : event.getData().toBytes());
             boolean isForged = !event.getId().equals(entry.mark().id());

@@ -1,11 +1,14 @@
 package dev.warren.edge.json;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import dev.warren.edge.cbor.Negotiation;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.Shown;
+import dev.warren.messaging.encoding.Cbor;
 import io.micronaut.core.annotation.Order;
 import io.micronaut.core.io.buffer.ByteBuffer;
 import io.micronaut.core.io.buffer.ReferenceCounted;
@@ -65,18 +68,31 @@ final class RequestBodies<T> implements MessageBodyReader<T> {
         }
     }
 
-    private T read(Argument<T> type, Headers headers, byte[] body) {
+    private T read(Argument<T> type, Headers headers, byte[] sent) {
         // Every request has it, and no answer (RFC 9110, 7.2).
         boolean isRequest = headers.contains(HttpHeaders.HOST);
         if (isRequest) {
             refuseEncoded(headers.get(HttpHeaders.CONTENT_ENCODING));
         }
+        byte[] body = Negotiation.SENT_AS_CBOR.equals(headers.get(HttpHeaders.CONTENT_TYPE)) ? fromCbor(sent) : sent;
         try {
             return isRequest
                     ? readers.computeIfAbsent(type, it -> reader(strict, it)).readValue(body)
                     : reader(usual, type).readValue(body);
         } catch (IOException | IllegalArgumentException e) {
             throw new CodecException("the body could not be read", unreadable.explain(body, e));
+        }
+    }
+
+    private static byte[] fromCbor(byte[] body) {
+        try {
+            return Cbor.decode(body);
+        } catch (IllegalArgumentException e) {
+            throw new CodecException(
+                    "the body could not be read",
+                    e.getCause() instanceof StreamConstraintsException limit
+                            ? UnreadableBodies.beyondLimits(limit)
+                            : UnreadableBodies.problem(Codes.MALFORMED_JSON, String.valueOf(e.getMessage())));
         }
     }
 

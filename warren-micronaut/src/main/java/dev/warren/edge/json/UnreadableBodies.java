@@ -109,7 +109,7 @@ final class UnreadableBodies {
         return place.field().isEmpty() ? problem : problem.at(place.field(), place.value());
     }
 
-    private static ProblemException beyondLimits(StreamConstraintsException limit) {
+    static ProblemException beyondLimits(StreamConstraintsException limit) {
         return limit.getOriginalMessage().contains("nesting depth")
                 ? problem(Codes.TOO_DEEP, "the body is nested deeper than %s levels".formatted(StrictJson.MAX_DEPTH))
                 : problem(Codes.INVALID_VALUE, "the body holds a name, number or string beyond all measure");

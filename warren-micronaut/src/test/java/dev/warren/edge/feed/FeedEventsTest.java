@@ -3,6 +3,7 @@ package dev.warren.edge.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.encoding.Cbor;
 import dev.warren.messaging.journal.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -52,6 +53,18 @@ class FeedEventsTest {
                 Arguments.of(Map.of(), "{} {}"),
                 Arguments.of(Map.of(), "[".repeat(2_000) + "]".repeat(2_000)),
                 Arguments.of(Map.of(), "[".repeat(1_000) + "]".repeat(1_000)));
+    }
+
+    @Test
+    void another_encoding_is_given_as_json() {
+        Entry json = entry(Map.of(), "{\"a\":1}");
+        var cbor = json.properties().builder().contentType(Cbor.MEDIA_TYPE).build();
+
+        assertThat(events.of(new Entry(7, cbor, Cbor.encode(json.body())))
+                        .orElseThrow()
+                        .block())
+                .isEqualTo(events.of(json).orElseThrow().block());
+        assertThat(events.of(new Entry(7, cbor, json.body()))).isEmpty();
     }
 
     private static Entry entry(Map<String, Object> others, String body) {

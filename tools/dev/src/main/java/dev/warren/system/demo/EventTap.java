@@ -9,6 +9,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.encoding.Encodings;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.time.Instant;
@@ -36,8 +37,11 @@ public final class EventTap implements AutoCloseable {
             public void handleDelivery(String tag, Envelope envelope, BasicProperties properties, byte[] body)
                     throws IOException {
                 var at = Instant.parse(String.valueOf(properties.getHeaders().get("cloudEvents:time")));
-                listener.accept(
-                        new Overheard(properties.getType(), properties.getCorrelationId(), at, json.readTree(body)));
+                listener.accept(new Overheard(
+                        properties.getType(),
+                        properties.getCorrelationId(),
+                        at,
+                        json.readTree(Encodings.asJson(properties, body).orElse(body))));
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.warren.system.documents;
 
+import dev.warren.extras.protobuf.ProtoFiles;
 import dev.warren.system.launcher.Home;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ public final class DocumentsCommand implements Callable<Integer> {
     static void write(Path project) throws IOException {
         Files.writeString(project.resolve(OPENAPI), OpenApi.text());
         Files.writeString(project.resolve(ASYNCAPI), AsyncApi.text());
+        ProtoFiles.write(project.resolve(ASYNCAPI).resolveSibling("schemas"));
         Files.writeString(project.resolve(CONFIGURATION), Configuration.text());
         Files.writeString(project.resolve(HINTS), Configuration.hints());
         for (var file : Deployment.texts(project).entrySet()) {

@@ -104,7 +104,8 @@ record StoredLetters(DeadLetters letters) implements Letters {
         return "only its own process can tell, by warren.deadLetters().forecast(…)";
     }
 
-    private static ObjectNode shown(DeadLetter letter) {
+    private static ObjectNode shown(DeadLetter stored) {
+        DeadLetter letter = stored.readable();
         var shown = JSON.createObjectNode()
                 .put("id", letter.id().toString())
                 .put("messageId", letter.messageId())

@@ -150,8 +150,10 @@ public final class FileSource implements Source {
             byte[] body = event.has("data_base64")
                     ? event.get("data_base64").binaryValue()
                     : JSON.writeValueAsBytes(withIds(event.required("data")));
-            Catalogue.find(properties.getType()).ifPresent(type -> Catalogue.read(type.name(), body));
-            return new Told(properties, body);
+            var told = new Told(properties, body);
+            Catalogue.find(properties.getType())
+                    .ifPresent(type -> Catalogue.read(type.name(), told.inJson().body()));
+            return told;
         }
 
         /** What else looks like an id may be something else, such as an article. */

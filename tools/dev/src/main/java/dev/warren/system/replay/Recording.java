@@ -30,7 +30,8 @@ public final class Recording {
         var events = new ArrayList<FlowEvent>();
         new JournalSource(broker, placed.minus(EARLIER), limit).each(told -> {
             if (order.toString().equals(told.properties().getCorrelationId())) {
-                events.add(Wire.read(told.properties(), told.body()));
+                Told json = told.inJson();
+                events.add(Wire.read(json.properties(), json.body()));
             }
         });
         if (events.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.warren.system.replay;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.encoding.Encodings;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,5 +31,13 @@ public record Told(BasicProperties properties, byte[] body) {
                 ? Optional.empty()
                 : Optional.ofNullable(properties.getHeaders().get("cloudEvents:" + name))
                         .map(Object::toString);
+    }
+
+    /** The same in JSON, if it is in another encoding and can be read. */
+    public Told inJson() {
+        return Encodings.asJson(properties, body)
+                .map(json -> new Told(
+                        properties.builder().contentType(Encodings.JSON).build(), json))
+                .orElse(this);
     }
 }

@@ -69,7 +69,7 @@ final class Journal {
     private static Optional<Event> event(Told told, LiveSystem system) {
         BasicProperties properties = told.properties();
         try {
-            JsonNode data = JSON.readTree(told.body());
+            JsonNode data = JSON.readTree(told.inJson().body());
             String type = told.attribute("type").orElse("");
             String id = told.attribute("id").orElse("");
             boolean isForged = !id.equals(properties.getMessageId()) || !type.equals(properties.getType());
