@@ -25,7 +25,7 @@ export function mount(section, { api, feed, onSecond }) {
   ], rate, 1);
   const times = chart("From placed to confirmed or cancelled", [
     { name: "half", label: "half of them at most", colour: "good" },
-    { name: "most", label: "99 of 100 at most", colour: "warn", dash: [6, 4] },
+    { name: "most", label: "99 % at most", colour: "warn", dash: [6, 4] },
   ], duration, 10);
   section.append(
     summary, map.element,
@@ -91,7 +91,7 @@ async function begin(api, counted, list) {
 
 function inWords({ accepted, confirmed, cancelled, half, most }) {
   const flow = `${rate(accepted)} orders a second accepted, ${rate(confirmed)} confirmed, ${rate(cancelled)} cancelled.`;
-  return half === null ? flow : `${flow} Half of them take ${duration(half)} at most, 99 of 100 ${duration(most)}.`;
+  return half === null ? flow : `${flow} Half of them take ${duration(half)} at most, and 99 % take ${duration(most)} at most.`;
 }
 
 function motionInWords(oneIn, isPaused) {

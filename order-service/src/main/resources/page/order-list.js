@@ -8,11 +8,22 @@ const PAGE = 10;
 export async function orderList({ api, say }, query) {
   const list = h("ul", { class: "found" });
   const more = h("button", { type: "button", onclick: () => next().catch((problem) => say(problem.message, true)) }, "Older ones");
+  const users = new Map();
   let cursor = "";
+
+  /** Filled in when user-service answers: the orders are shown without it, too. */
+  function customer({ userId }) {
+    if (!users.has(userId)) {
+      users.set(userId, api.get(`/users/${userId}`).catch(() => ({})));
+    }
+    const who = h("span");
+    users.get(userId).then(({ name, email }) => who.append(email ? `${name}, ${email}` : `user ${shortId(userId)}`));
+    return who;
+  }
 
   async function next() {
     const { items, nextCursor } = await api.get(`/orders?${query}&limit=${PAGE}${cursor}`);
-    list.append(...items.map(line));
+    list.append(...items.map((it) => line(it, customer(it))));
     cursor = `&cursor=${nextCursor}`;
     more.hidden = nextCursor === null;
   }
@@ -21,9 +32,9 @@ export async function orderList({ api, say }, query) {
   return list.children.length === 0 ? h("p", { class: "soft" }, "No order matches.") : h("div", {}, list, more);
 }
 
-function line(order) {
+function line(order, customer) {
   const { state, tone } = orderInWords(order);
   return h("li", {}, h("a", { href: `#/orders/${order.id}` },
     h("span", { class: "id" }, shortId(order.id)), h("span", {}, clock(order.placedAt)), h("span", {}, money(order.total)),
-    h("strong", { class: tone }, state), h("span", { class: "soft" }, order.items.map((it) => it.sku).join(", "))));
+    h("strong", { class: tone }, state), customer, h("span", { class: "soft" }, order.items.map((it) => it.sku).join(", "))));
 }

@@ -30,7 +30,7 @@ export function orderParts({ api, say }, reload) {
   function payment(it) {
     const waits = it.action ? `: to ${ACTIONS[it.action]} until ${clock(it.until)}` : "";
     const rows = [
-      ["Payment", money(it.amount), status(it) + waits, it.providerReference ?? ""],
+      ["Payment", money(it.amount), status(it) + waits, it.captureReference ?? ""],
       ...it.refunds.map((refund) => ["Refund", money(refund.amount), refund.status.replace("REPLACED", "FAILED, made anew"), refund.reference ?? ""]),
       ...it.disputes.map((dispute) => ["Dispute", money(dispute.amount), dispute.outcome ?? `OPEN: answer until ${clock(dispute.until)}`, dispute.reference]),
     ];
@@ -65,7 +65,7 @@ export function orderParts({ api, say }, reload) {
   return ({ order, user, payments, notifications, notes }) => [
     ...titled("Customer", user, user.items.map(customer)),
     ...titled("Payment", payments, payments.items.map(payment)),
-    ...titled("Notifications", notifications, table("Notifications about the order", ["About", "By", "Status", "Since", "Do"], notifications.items.toSorted(byTime).map(mail))),
+    ...titled("Notifications", notifications, table("Notifications about the order", ["About", "By", "Status", "Since", "Do"], notifications.items.toSorted(byTime).map(mail), { id: "order-mails" })),
     ...(notes.trouble ? [] : [...titled("Notes", notes, notes.items.map(note)), asking(
       { title: "A note on this order", text: "For support and operators; it is erased with the customer.", action: "Add a note", input: "Note" },
       (text) => api.post(`/users/${order.userId}/notes`, { orderId: order.id, text }))]),

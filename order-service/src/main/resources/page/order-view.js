@@ -70,11 +70,10 @@ function factsOf(order, events) {
 
 function timeline({ items, trouble }) {
   const begun = items.length > 0 ? Date.parse(items[0].handledAt) : 0;
-  const rows = items.map(({ type, direction, handledAt }) => [
+  const rows = items.map(({ type, handledAt }) => [
     h("td", { class: "num" }, `+${duration(Date.parse(handledAt) - begun)}`),
     clock(handledAt), speakerOf(type), eventInWords(type),
-    direction === "RECEIVED" ? "consumed" : "published",
     h("td", {}, h("code", {}, type)),
   ]);
-  return titled("Timeline", { items, trouble }, table("Timeline of the order", ["After", "At", "Who", "Did what", "The order", "Event"], rows, { id: "order-timeline" }));
+  return titled("Timeline", { items, trouble }, table("Timeline of the order", ["After", "At", "Who", "Did what", "Event"], rows, { id: "order-timeline" }));
 }

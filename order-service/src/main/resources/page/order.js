@@ -142,5 +142,11 @@ export function mount(section, { api, feed, onSecond, say }) {
     }
   });
   addEventListener("hashchange", follow);
+  // A link to the order that is open changes no hash.
+  addEventListener("click", ({ target }) => {
+    if (target.closest("a")?.href === location.href) {
+      follow();
+    }
+  });
   follow();
 }

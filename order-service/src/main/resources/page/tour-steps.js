@@ -53,6 +53,17 @@ async function books(api, { user, waiting }) {
   ];
 }
 
+/** Whoever leaves between "Break it" and "Repair it" gets the provider back. */
+export async function tidyUp(api, { step }) {
+  if (step >= 1 && step <= 5) {
+    // 404: a real provider has no switches.
+    const switches = await api.get(PROVIDER).catch((problem) => (problem.status === 404 ? {} : Promise.reject(problem)));
+    if (switches.outage) {
+      await api.put(PROVIDER, { ...switches, outage: false });
+    }
+  }
+}
+
 export const STEPS = [
   {
     title: "An order that goes well",

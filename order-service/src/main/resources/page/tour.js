@@ -2,7 +2,7 @@
 
 import { h, setText } from "./dom.js";
 import { every } from "./polling.js";
-import { STEPS } from "./tour-steps.js";
+import { STEPS, tidyUp } from "./tour-steps.js";
 
 const KEY = "warren.tour";
 const START = { step: -1 };
@@ -34,6 +34,7 @@ export function mount(section, { api, onSecond, say }) {
   }
 
   function leave() {
+    tidyUp(api, state).catch((problem) => say(`The provider may still be switched off: ${problem.message}`, true));
     state = START;
     localStorage.removeItem(KEY);
     show();

@@ -13,6 +13,7 @@ const { placeOf, stepOf, STEPS } = await import("./page-under-test/journey.js");
 const { orderInWords, speakerOf, eventInWords } = await import("./page-under-test/order-words.js");
 const { successors } = await import("./page-under-test/latest.js");
 const { silenceInWords } = await import("./page-under-test/trace.js");
+const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
 const { duration, rate, count, shortId } = await import("./page-under-test/words.js");
 
@@ -240,5 +241,13 @@ test("an order that is heard of in any order waits for nobody in the end", () =>
     const heard = [...way.slice(0, i - 1), way[i], way[i - 1], ...way.slice(i + 1)];
     heard.forEach((type, n) => counted.hear(event(type, "a", 1_000 + n)));
     STEPS.forEach(({ id }) => assert.equal(counted.waitingFor(id).count, 0, `${way[i]} before ${way[i - 1]}: ${id}`));
+  }
+});
+
+test("leaving the tour ends the outage of its steps, and no other", async () => {
+  for (const [step, outage] of [[0, true], [1, false], [5, false], [7, true]]) {
+    let switches = { latency: "5ms", outage: true };
+    await tidyUp({ get: async () => switches, put: async (path, next) => (switches = next) }, { step });
+    assert.deepEqual(switches, { latency: "5ms", outage });
   }
 });

@@ -2,6 +2,7 @@ package dev.warren.orders.support;
 
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.events.Catalogue;
@@ -10,13 +11,13 @@ import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
 import dev.warren.events.RequestType;
 import dev.warren.events.Search;
-import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.storage.Orders;
 import dev.warren.orders.storage.Orders.Condition;
+import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class Finding {
             case Clue.Day it ->
                 placed(it.day().toEpochDay() * Duration.ofDays(1).toMillis(), Duration.ofDays(1));
             case Clue.Amount it -> costing(it, filter, page);
-            case Clue.Reference it -> among(ask(Catalogue.PAYMENT_SEARCH, it.text()));
+            case Clue.Reference it -> among(ask("payment-service", Catalogue.PAYMENT_SEARCH, it.text()));
             case Clue.Person it -> ofPerson(it.text(), filter, page);
         };
         var shown = Page.of(
@@ -78,7 +79,7 @@ public final class Finding {
             return among(known);
         }
         return orders.ids(Condition.of("user_id = ?", id), 1).isEmpty()
-                ? among(ask(Catalogue.PAYMENT_SEARCH, id.toString()))
+                ? among(ask("payment-service", Catalogue.PAYMENT_SEARCH, id.toString()))
                 : newestOfEach("user_id", Sql.ids(List.of(id)), filter, page);
     }
 
@@ -132,7 +133,7 @@ public final class Finding {
     }
 
     private Condition ofPerson(String text, Condition filter, PageRequest page) {
-        var users = ask(Catalogue.USER_SEARCH, text);
+        var users = ask("user-service", Catalogue.USER_SEARCH, text);
         if (users.size() > Search.MOST_HITS) {
             throw ProblemException.invalid(
                     "q",
@@ -154,14 +155,16 @@ public final class Finding {
     }
 
     /** No answer is not the same as nobody. */
-    private List<UUID> ask(RequestType<Search, Search.Hits> type, String text) {
+    private List<UUID> ask(String service, RequestType<Search, Search.Hits> type, String text) {
         try {
             return requests.ask(EventContract.request(type), new Search(text), ANSWER, Format.JSON)
                     .join()
                     .ids();
         } catch (CompletionException e) {
-            throw new UnavailableException(
-                    "nobody answers " + type.name() + "; orders are still found by id, amount and day", ANSWER, e);
+            throw new ProblemException(
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    Codes.UNAVAILABLE,
+                    service + " does not answer; orders are still found by id, amount and day");
         }
     }
 }

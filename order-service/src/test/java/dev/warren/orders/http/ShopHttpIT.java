@@ -146,7 +146,9 @@ class ShopHttpIT {
                         .asText())
                 .isEqualTo(id);
         service.get("/orders?q=03/04/2027").problem(400, "INVALID_VALUE");
-        service.get("/orders?q=ada@example.com").problem(503, "UNAVAILABLE");
+        var unanswered = service.get("/orders?q=ada@example.com");
+        unanswered.problem(503, "UNAVAILABLE");
+        assertThat(unanswered.text()).contains("user-service does not answer");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param action what the customer has to do while it is {@code AWAITING_CUSTOMER}; otherwise null
  * @param actionUrl where they authenticate: told to them alone, and only when they ask for this one payment; otherwise null
  * @param until when the wait for customer or bank ends; otherwise null
+ * @param captureReference what the provider calls the payment itself, also after a refund; null without one
  */
 @Introspected
 public record PaymentSummary(
@@ -45,7 +46,42 @@ public record PaymentSummary(
         @Nullable String actionUrl,
         @Nullable Instant until,
         List<Refund> refunds,
-        List<Dispute> disputes) {
+        List<Dispute> disputes,
+        @Nullable String captureReference) {
+
+    /** One that tells no reference of its capture. */
+    public PaymentSummary(
+            UUID id,
+            UUID orderId,
+            UUID userId,
+            Money amount,
+            PaymentStatus status,
+            @Nullable String reason,
+            @Nullable String providerReference,
+            Instant requestedAt,
+            Instant updatedAt,
+            PaymentStep.@Nullable Action action,
+            @Nullable String actionUrl,
+            @Nullable Instant until,
+            List<Refund> refunds,
+            List<Dispute> disputes) {
+        this(
+                id,
+                orderId,
+                userId,
+                amount,
+                status,
+                reason,
+                providerReference,
+                requestedAt,
+                updatedAt,
+                action,
+                actionUrl,
+                until,
+                refunds,
+                disputes,
+                null);
+    }
 
     public static PaymentSummary of(Payment payment) {
         Bill bill = ((Billed) payment).bill();
@@ -66,7 +102,8 @@ public record PaymentSummary(
                 null,
                 attempt.until(),
                 returns.refunds(),
-                returns.disputes());
+                returns.disputes(),
+                PaymentRows.captureReference(payment));
     }
 
     public PaymentSummary with(String url) {
@@ -84,7 +121,8 @@ public record PaymentSummary(
                 url,
                 until,
                 refunds,
-                disputes);
+                disputes,
+                captureReference);
     }
 
     /** Several refunds can change within a millisecond. */

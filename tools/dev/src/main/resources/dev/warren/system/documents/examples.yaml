@@ -70,6 +70,7 @@ PaymentSummary:
   until: null
   refunds: []
   disputes: []
+  captureReference: sim_019b2f510a3f7c55
 
 PaymentController.OtherMethod:
   paymentMethod: pm_card_visa

@@ -174,6 +174,7 @@ class StripeShopIT {
         payment(order, "/refunds/2/amount/amount", "12.50");
         ends(order, "Cancelled", CONFIRMED, REFUNDED, "Your refund has not arrived", REFUNDED, CANCELLED);
         visit.sees("order-timeline", "gave the money back");
+        visit.sees("order-payment", "REFUNDEDpi_");
         visit.screenshot("refunds", "order");
     }
 
@@ -204,6 +205,7 @@ class StripeShopIT {
 
         visit.section("find-text").fill("I am Caller@example.com");
         visit.press("Enter");
+        visit.sees("found", "Ada, caller@example.com");
         visit.section("found").locator("a").click();
         visit.sees("order-customer", "caller@example.com");
         visit.sees("order", "SENT");
