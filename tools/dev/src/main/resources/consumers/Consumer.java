@@ -3,8 +3,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 public class Consumer {
 
@@ -19,7 +31,7 @@ public class Consumer {
         var json = new ObjectMapper();
         var broker = new ConnectionFactory();
         if (System.getenv("BROKER_URI").startsWith("amqps:")) {
-            broker.useSslProtocol(javax.net.ssl.SSLContext.getDefault());
+            broker.useSslProtocol(tls(System.getenv("BROKER_CA"), System.getenv("BROKER_CERT")));
             broker.enableHostnameVerification();
         }
         broker.setUri(System.getenv("BROKER_URI"));
@@ -28,7 +40,10 @@ public class Consumer {
             var deliveries = new LinkedBlockingQueue<Delivery>();
             channel.confirmSelect();
             channel.basicQos(20);
-            channel.basicConsume(QUEUE, false, (tag, delivery) -> deliveries.add(delivery), tag -> System.exit(1));
+            channel.basicConsume(QUEUE, false, (tag, delivery) -> deliveries.add(delivery), tag -> end("the queue was deleted"),
+                    (tag, closed) -> {
+                        if (!closed.isInitiatedByApplication()) end(closed.getMessage());
+                    });
             while (true) {
                 var delivery = deliveries.take();
                 var properties = delivery.getProperties();
@@ -47,5 +62,44 @@ public class Consumer {
                 channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
             }
         }
+    }
+
+    static void end(String why) {
+        System.err.println(QUEUE + ": " + why);
+        System.exit(1);
+    }
+
+    /** From PEM files: whom to trust, and a key followed by its certificate. With neither, the JVM's own stores. */
+    static SSLContext tls(String authority, String own) throws Exception {
+        if (authority == null && own == null) {
+            return SSLContext.getDefault();
+        }
+        var store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        if (authority != null) {
+            for (var certificate : certificates(authority)) {
+                store.setCertificateEntry("authority-" + store.size(), certificate);
+            }
+        }
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(authority == null ? null : store);
+        if (own != null) {
+            var chain = certificates(own);
+            String key = Files.readString(Path.of(own)).split("-----(BEGIN|END) PRIVATE KEY-----")[1];
+            var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key));
+            var factory = KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm());
+            store.setKeyEntry("own", factory.generatePrivate(encoded), new char[0], chain);
+        }
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, new char[0]);
+        var context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    static Certificate[] certificates(String file) throws Exception {
+        String pem = Files.readString(Path.of(file));
+        var bytes = new ByteArrayInputStream(pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes());
+        return CertificateFactory.getInstance("X.509").generateCertificates(bytes).toArray(Certificate[]::new);
     }
 }

@@ -1,5 +1,6 @@
 // npm install amqplib; node consumer.js
 const amqp = require('amqplib')
+const fs = require('fs')
 
 const QUEUE = 'NAME.listener'
 
@@ -8,10 +9,19 @@ async function handle(id, type, data) {
   console.log(id, type, data.userId)
 }
 
-amqp.connect(process.env.BROKER_URI).then(async (connection) => {
+function end(why) {
+  console.error(`${QUEUE}: ${why}`)
+  process.exit(1)
+}
+
+const [ca, cert] = [process.env.BROKER_CA, process.env.BROKER_CERT].map((file) => file && fs.readFileSync(file))
+
+amqp.connect(process.env.BROKER_URI, { ca, cert, key: cert }).then(async (connection) => {
+  connection.on('close', (failure) => end(failure?.message ?? 'the connection was closed'))
   const channel = await connection.createConfirmChannel()
   await channel.prefetch(20)
   await channel.consume(QUEUE, async (message) => {
+    if (message === null) end('the queue was deleted')
     const { properties, content } = message
     try {
       await handle(properties.messageId, properties.type, JSON.parse(content))

@@ -1,6 +1,8 @@
 # pip install pika; python3 consumer.py
 import json
 import os
+import ssl
+import sys
 
 import pika
 
@@ -12,7 +14,13 @@ def handle(event_id, event_type, data):
     print(event_id, event_type, data["userId"], flush=True)
 
 
-channel = pika.BlockingConnection(pika.URLParameters(os.environ["BROKER_URI"])).channel()
+broker = pika.URLParameters(os.environ["BROKER_URI"])
+if broker.ssl_options and "ssl_options=" not in os.environ["BROKER_URI"]:
+    tls = ssl.create_default_context(cafile=os.environ.get("BROKER_CA"))
+    if "BROKER_CERT" in os.environ:
+        tls.load_cert_chain(os.environ["BROKER_CERT"])
+    broker.ssl_options = pika.SSLOptions(tls, broker.host)
+channel = pika.BlockingConnection(broker).channel()
 channel.confirm_delivery()
 channel.basic_qos(prefetch_count=20)
 for delivery, properties, body in channel.consume(QUEUE):
@@ -24,3 +32,4 @@ for delivery, properties, body in channel.consume(QUEUE):
         properties.headers.update(attempts=attempts, reason=repr(failure)[:1000])
         channel.basic_publish(QUEUE, QUEUE + (".retry" if attempts < 10 else ".dead"), body, properties)
     channel.basic_ack(delivery.delivery_tag)
+sys.exit(QUEUE + " was deleted")

@@ -32,6 +32,7 @@ public record Certificates(Path folder) {
 
     private static final String AUTHORITY = "authority";
     private static final String PEER = "peer";
+    private static final String CLIENT = "client";
     private static final int DAYS = 365;
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
@@ -73,6 +74,15 @@ public record Certificates(Path folder) {
         return folder.resolve("server.pem");
     }
 
+    /** A key and a certificate that are good for a client only, as PEM in one file; empty unless {@link #makeWithClient} made them. */
+    public Optional<Path> client() {
+        return Optional.of(clientFile()).filter(Files::exists);
+    }
+
+    private Path clientFile() {
+        return folder.resolve("client.pem");
+    }
+
     /** For {@code java @…}: has a JVM trust the authority, and show the certificate to servers that want to see one. */
     public Path jvmOptions() {
         return folder.resolve("jvm.options");
@@ -112,6 +122,15 @@ public record Certificates(Path folder) {
      * @throws LocalException {@code CERTIFICATES_NOT_MADE}
      */
     public Certificates make(String names, Duration age) {
+        return make(names, age, false);
+    }
+
+    /** As {@link #make}, and a {@link #client} too: it cannot be signed later. */
+    public Certificates makeWithClient(String names, Duration age) {
+        return make(names, age, true);
+    }
+
+    private Certificates make(String names, Duration age, boolean withClient) {
         Folders.delete(folder);
         PrivateFile.createFolders(folder);
         String password = Secrets.newPassword();
@@ -127,6 +146,13 @@ public record Certificates(Path folder) {
                 "CN=Warren",
                 "-alias %s -signer %s -ext san=%s -ext ku:c=digitalSignature -ext eku=serverAuth,clientAuth"
                         .formatted(PEER, AUTHORITY, names));
+        if (withClient) {
+            keytool(
+                    password,
+                    age,
+                    "CN=Warren's listeners",
+                    "-alias %s -signer %s -ext ku:c=digitalSignature -ext eku=clientAuth".formatted(CLIENT, AUTHORITY));
+        }
         try {
             share(password);
         } catch (GeneralSecurityException | IOException e) {
@@ -161,6 +187,10 @@ public record Certificates(Path folder) {
         trusted.load(null, null);
         trusted.setCertificateEntry(AUTHORITY, keys.getCertificate(AUTHORITY));
         keys.deleteEntry(AUTHORITY);
+        if (keys.containsAlias(CLIENT)) {
+            PrivateFile.write(clientFile(), keyAndCertificate(keys, CLIENT, secret));
+            keys.deleteEntry(CLIENT);
+        }
         save(keys, keys(), secret);
         save(trusted, trusted(), secret);
         PrivateFile.write(jvmOptions(), """
@@ -173,10 +203,13 @@ public record Certificates(Path folder) {
                 authority(),
                 pem("CERTIFICATE", trusted.getCertificate(AUTHORITY).getEncoded()));
         // The last: where it is, all are.
-        PrivateFile.write(
-                server(),
-                pem("PRIVATE KEY", keys.getKey(PEER, secret).getEncoded())
-                        + pem("CERTIFICATE", keys.getCertificate(PEER).getEncoded()));
+        PrivateFile.write(server(), keyAndCertificate(keys, PEER, secret));
+    }
+
+    private static String keyAndCertificate(KeyStore keys, String alias, char[] secret)
+            throws GeneralSecurityException {
+        return pem("PRIVATE KEY", keys.getKey(alias, secret).getEncoded())
+                + pem("CERTIFICATE", keys.getCertificate(alias).getEncoded());
     }
 
     private static void save(KeyStore store, Path file, char[] password) throws GeneralSecurityException, IOException {

@@ -26,9 +26,13 @@ record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider
             return new Advice(service + ", which does not run", "start it: ./warren up", false);
         }
         String behind = provider == Provider.STRIPE ? " and Stripe" : " and its provider";
-        return new Advice(
-                service.equals("payment-service") ? service + behind : service,
-                "ask again, which does nothing twice: ./warren orders resend " + wait,
-                true);
+        String resend = "ask again, which does nothing twice: ./warren orders resend " + wait;
+        return service.equals("payment-service")
+                ? new Advice(
+                        service + behind,
+                        "while the provider is away (./warren status), wait: they go on by themselves. Otherwise "
+                                + resend,
+                        true)
+                : new Advice(service, resend, true);
     }
 }

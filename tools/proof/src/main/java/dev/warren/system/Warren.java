@@ -33,13 +33,17 @@ import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The one command: what follows {@code ./warren}, save {@code test}, which the script runs itself. */
 @Command(
@@ -72,7 +76,7 @@ import picocli.CommandLine.ParameterException;
             CrashMatrixCommand.class,
             ChaosCommand.class,
             Warren.TestCommand.class,
-            HelpCommand.class
+            Warren.Help.class
         })
 public final class Warren {
     private Warren() {}
@@ -121,6 +125,29 @@ public final class Warren {
         }
     }
 
+    /** Picocli's own looks at the first word only. */
+    @Command(name = "help", helpCommand = true, description = "Show the help of a command, such as: help listener add.")
+    static final class Help implements Runnable {
+        @Spec
+        private CommandSpec spec;
+
+        @Parameters(paramLabel = "COMMAND")
+        private List<String> words = List.of();
+
+        @Override
+        public void run() {
+            CommandLine command = spec.parent().commandLine();
+            for (String word : words) {
+                CommandLine below = command.getSubcommands().get(word);
+                if (below == null) {
+                    throw new ParameterException(command, "Unknown subcommand '" + word + "'.");
+                }
+                command = below;
+            }
+            command.usage(spec.commandLine().getOut());
+        }
+    }
+
     /** Here for its help alone. */
     @Command(name = "test", description = "Run the tests, with one real broker for all. Other options go to Maven.")
     @SuppressWarnings("unused") // the script reads the options
@@ -137,7 +164,7 @@ public final class Warren {
 
     /** {@code --help} is understood everywhere, as well as {@code help COMMAND}. */
     private static void withHelp(CommandLine command) {
-        if (!command.getCommandSpec().helpCommand()) {
+        if (!(command.getCommand() instanceof HelpCommand)) {
             command.getCommandSpec()
                     .addOption(OptionSpec.builder("-h", "--help")
                             .usageHelp(true)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +41,15 @@ class RefusalsTest {
                     """)
     void what_makes_no_sense_is_explained(String command, String complaint) {
         assertThat(said(command, 2)).contains(complaint);
+    }
+
+    @Test
+    void help_goes_down_to_the_command_that_is_named() {
+        var help = new StringWriter();
+        Warren.commandLine().setOut(new PrintWriter(help)).execute("help", "listener", "add");
+
+        assertThat(help.toString()).contains("--events");
+        assertThat(said("help listener nothing", 2)).contains("'nothing'");
     }
 
     private static String said(String command, int code) {

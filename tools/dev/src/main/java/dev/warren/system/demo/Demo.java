@@ -61,7 +61,7 @@ public final class Demo {
     /** Runs every story at once and returns when all orders are settled and everybody was told. Blocks up to about a minute. */
     public List<Ending> run() throws IOException, TimeoutException {
         var customers = Map.of(
-                Customer.RICH, register("Ada Rich", "ada@example.com", "1000.00"),
+                Customer.RICH, register("Ada Rich", "ada.rich@example.com", "1000.00"),
                 Customer.POOR, register("Paul Poor", "paul@example.com", "10.00"));
         String stranger = UUID.randomUUID().toString();
         try (var tap = new EventTap(system.administrator(), this::overhear)) {

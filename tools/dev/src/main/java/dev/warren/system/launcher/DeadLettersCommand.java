@@ -5,6 +5,7 @@ import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.system.text.Progress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -132,12 +132,13 @@ public final class DeadLettersCommand extends WritingCommand {
             out().printf("%s: %s%s%n", service.getKey(), page.get("items").size(), more ? " and more" : "");
             for (JsonNode letter : page.get("items")) {
                 out().printf(
-                                "  %s  %s  %s  %s after %s attempts: %s%n",
+                                "  %s  %s  %s  %s after %s %s: %s%n",
                                 letter.get("id").asText(),
                                 letter.get("lastFailedAt").asText(),
                                 letter.get("type").asText("no type"),
                                 letter.get("status").asText(),
                                 letter.get("attempts").asLong(),
+                                letter.get("attempts").asLong() == 1 ? "attempt" : "attempts",
                                 letter.get("reason").asText());
             }
         }
@@ -245,7 +246,7 @@ public final class DeadLettersCommand extends WritingCommand {
     private boolean all(String service, Letters letters, Filter which, boolean force) {
         var started = letters.redrive(which, force);
         var id = UUID.fromString(started.get("id").asText());
-        try (var bar = new ProgressBar(service, started.get("matching").asLong())) {
+        try (var bar = Progress.of(service, started.get("matching").asLong()).build()) {
             Await.until(REDRIVE, () -> {
                 JsonNode now = letters.progress(id);
                 bar.stepTo(now.get("handled").asLong());

@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +20,10 @@ import picocli.CommandLine.Option;
 @Command(name = "down", description = "Stop what up has started, and nothing else.")
 public final class Down implements Callable<Integer> {
 
-    @Option(names = "--forget", description = "Then delete all local data, to start afresh. Asks once.")
+    @Option(
+            names = "--forget",
+            description =
+                    "Then delete the local data, to start afresh; the certificates in .warren/tls stay. Asks once.")
     private boolean forget;
 
     @Option(names = "--yes", description = "Do not ask.")
@@ -74,7 +78,11 @@ public final class Down implements Callable<Integer> {
                         new StripePart(home).folder())
                 .forEach(Folders::delete);
         new ContainerBroker(home).deleteData();
-        System.out.println("deleted all local data in " + home.local());
+        System.out.println("deleted the local data in " + home.local());
+        if (Files.exists(home.certificates().folder())) {
+            System.out.println(
+                    "the certificates in " + home.certificates().folder() + " stay, as a browser may trust them");
+        }
     }
 
     private void stopAll(State state) {

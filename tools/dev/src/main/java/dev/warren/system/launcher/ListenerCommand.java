@@ -1,10 +1,12 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.Certificates;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.system.topology.Listeners;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,8 +78,30 @@ public final class ListenerCommand extends WritingCommand {
                                 broker.getPort(),
                                 RabbitAdmin.encoded(broker.getVirtualHost())),
                 () -> err().println("Its login stays as it is; --new-password makes another."));
+        if (broker.isSSL()) {
+            err().println(
+                            new ForeignBroker(Home.here(), System.getenv()).isNamed()
+                                    ? "If that broker needs them, name PEM files: BROKER_CA its authority, BROKER_CERT your key and certificate."
+                                    : tlsExports(Home.here().certificates()));
+        }
         err().println("The consumer's first line tells how to run it; docs/events.md tells the rest.");
         return 0;
+    }
+
+    static String tlsExports(Certificates certificates) {
+        String exports = "For TLS:%n  export BROKER_CA=%s%n  export BROKER_CERT=%s"
+                .formatted(
+                        quoted(certificates.authority()),
+                        quoted(certificates.client().orElse(certificates.server())));
+        return certificates.client().isPresent()
+                ? exports
+                : exports
+                        + "%nThat is the servers' own key: give it to nobody. For a client's: ./warren down, delete %s, and start again."
+                                .formatted(certificates.folder());
+    }
+
+    private static String quoted(Path file) {
+        return "'" + file.toString().replace("'", "'\\''") + "'";
     }
 
     static String consumer(String language, String queue) throws IOException {

@@ -4,10 +4,16 @@ import static dev.warren.system.launcher.Asking.done;
 import static dev.warren.system.launcher.Asking.parameter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.LocalException;
 import dev.warren.system.load.Edge;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
@@ -21,6 +27,8 @@ import picocli.CommandLine.Parameters;
         description = "Find orders, or tell which ones wait and what helps.",
         subcommands = HelpCommand.class)
 public final class OrdersCommand extends WritingCommand {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     @Override
     public Integer call() {
@@ -41,9 +49,10 @@ public final class OrdersCommand extends WritingCommand {
                             defaultValue = "20",
                             description = "How many at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
                     int limit) {
-        JsonNode page = done(() ->
-                which.door().get("/orders?limit=" + limit + parameter("q", Optional.of(String.join(" ", words)))));
-        print(page);
+        Edge door = which.door();
+        JsonNode page =
+                done(() -> door.get("/orders?limit=" + limit + parameter("q", Optional.of(String.join(" ", words)))));
+        print(page, customers(door, page));
         if (page.get("items").isEmpty()) {
             err().println("No order matches.");
             return 1;
@@ -75,8 +84,8 @@ public final class OrdersCommand extends WritingCommand {
                             time(it, "since"),
                             text(it, "end"),
                             it.hasNonNull("firstEnd") ? " (the first at " + time(it, "firstEnd") + ")" : "",
-                            text(it, "step"));
-            print(done(() -> door.get("/orders?limit=%s&waiting=%s".formatted(limit, text(it, "cause")))));
+                            step(it, which));
+            print(done(() -> door.get("/orders?limit=%s&waiting=%s".formatted(limit, text(it, "cause")))), Map.of());
         }
         for (JsonNode it :
                 done(() -> door.get("/payments?needsSomebody=true&limit=200")).get("items")) {
@@ -109,17 +118,61 @@ public final class OrdersCommand extends WritingCommand {
         return 0;
     }
 
-    private void print(JsonNode page) {
+    /** Only payment-service knows how its provider is. */
+    private static String step(JsonNode group, Which which) {
+        String usual = text(group, "step");
+        if (!group.path("resendHelps").asBoolean()
+                || !List.of("PAYMENT", "REFUND").contains(text(group, "cause"))) {
+            return usual;
+        }
+        try {
+            return duringOutage(which.edge(Service.PAYMENT).within(PATIENCE).troubles())
+                    .orElse(usual);
+        } catch (LocalException notRunning) {
+            return usual;
+        }
+    }
+
+    static Optional<String> duringOutage(List<String> troubles) {
+        return troubles.stream()
+                .filter(it -> it.startsWith("payment-provider: "))
+                .findFirst()
+                .map("wait for the provider, they go on by themselves once it answers (%s)"::formatted);
+    }
+
+    /** By user id, as far as user-service answers: the orders are shown without it, too. */
+    private static Map<String, String> customers(Edge door, JsonNode page) {
+        var customers = new HashMap<String, String>();
+        Edge impatient = door.within(PATIENCE);
+        for (String id : Set.copyOf(page.findValuesAsText("userId"))) {
+            try {
+                JsonNode user = impatient.get("/users/" + id).body();
+                if (user.hasNonNull("email")) {
+                    customers.put(
+                            id,
+                            "  %s <%s>"
+                                    .formatted(text(user, "name"), text(user, "email"))
+                                    .replaceAll("\\p{Cc}", " "));
+                }
+            } catch (IOException noAnswer) {
+                break;
+            }
+        }
+        return customers;
+    }
+
+    private void print(JsonNode page, Map<String, String> customers) {
         for (JsonNode it : page.get("items")) {
             out().printf(
-                            "  %s  %s  %10s %s  %s%s%s%n",
+                            "  %s  %s  %10s %s  %s%s%s%s%n",
                             text(it, "id"),
                             time(it, "placedAt"),
                             text(it, "total/amount"),
                             text(it, "total/currency"),
                             text(it, "status"),
                             it.hasNonNull("reason") ? " " + text(it, "reason") : "",
-                            it.hasNonNull("waitingFor") ? ", waits for " + text(it, "waitingFor") : "");
+                            it.hasNonNull("waitingFor") ? ", waits for " + text(it, "waitingFor") : "",
+                            customers.getOrDefault(text(it, "userId"), ""));
         }
         if (page.hasNonNull("nextCursor")) {
             out().println("  … and more: --limit");

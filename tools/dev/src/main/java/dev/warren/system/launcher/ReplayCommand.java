@@ -11,20 +11,22 @@ import dev.warren.system.replay.Replay;
 import dev.warren.system.replay.Selection;
 import dev.warren.system.replay.Survey;
 import dev.warren.system.replay.Target;
+import dev.warren.system.text.Progress;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -45,6 +47,9 @@ public final class ReplayCommand extends WritingCommand {
 
     @ArgGroup(multiplicity = "1")
     private What what;
+
+    @Mixin
+    private Which which;
 
     /** One of them. */
     static final class What {
@@ -99,8 +104,16 @@ public final class ReplayCommand extends WritingCommand {
         if (queue == null && !dryRun) {
             throw new ParameterException(spec.commandLine(), "say where to: --to-queue QUEUE, or --dry-run");
         }
+        if (which.isCompose()) {
+            var system = which.live();
+            return replay(system.administrator(), system.participants());
+        }
         Running running = Running.partlyIn(Home.here());
-        ConnectionFactory administrator = running.administrator();
+        return replay(running.administrator(), running.participants());
+    }
+
+    private int replay(ConnectionFactory administrator, List<Participant> participants)
+            throws IOException, TimeoutException, InterruptedException {
         Instant from = what.file == null ? what.from : Instant.EPOCH;
         Instant until = to == null ? Instant.now() : to;
         if (!from.isBefore(until)) {
@@ -109,7 +122,7 @@ public final class ReplayCommand extends WritingCommand {
         var source = what.file == null ? new JournalSource(administrator, from) : new FileSource(what.file);
         var selection =
                 new Selection(from, until, types, Optional.ofNullable(order).map(UUID::toString));
-        Target target = target(running);
+        Target target = target(participants);
         var replay = new Replay(administrator, source, selection, target);
         PrintWriter out = out();
         Survey survey = replay.survey();
@@ -128,7 +141,7 @@ public final class ReplayCommand extends WritingCommand {
             out.printf("%s learns nothing from history: with --missed it handles what it has not handled%n", queue);
         }
         Replay.Outcome outcome;
-        try (var bar = new ProgressBar("replay", survey.wanted())) {
+        try (var bar = Progress.of("replay", survey.wanted()).build()) {
             outcome = replay.tell(bar::stepTo);
             bar.stepTo(outcome.told());
         }
@@ -145,11 +158,11 @@ public final class ReplayCommand extends WritingCommand {
         return 0;
     }
 
-    private Target target(Running running) {
+    private Target target(List<Participant> participants) {
         var everything = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
         return queue == null
                 ? new Target(new Participant("anybody", "anything", everything), missed)
-                : Target.queue(queue, running.participants(), missed);
+                : Target.queue(queue, participants, missed);
     }
 
     private static void tell(Survey survey, PrintWriter out) {

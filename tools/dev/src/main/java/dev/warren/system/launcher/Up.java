@@ -26,7 +26,8 @@ public final class Up implements Callable<Integer> {
 
     @Option(
             names = "--fresh",
-            description = "Delete all local data first. Refused while something runs: ./warren down first.")
+            description =
+                    "Delete the local data first, as down --forget does. Refused while something runs: ./warren down first.")
     private boolean fresh;
 
     @Option(names = "--secure", description = "Let the services ask for tokens: ./warren token.")
@@ -196,7 +197,7 @@ public final class Up implements Callable<Integer> {
             Certificates certificates = home.certificates();
             if (!certificates.areGoodAt(Instant.now().plus(AT_LEAST))) {
                 steps.step("certificates", () -> {
-                    certificates.make(THIS_MACHINE, Duration.ZERO);
+                    certificates.makeWithClient(THIS_MACHINE, Duration.ZERO);
                     return "new, for a year";
                 });
             }
@@ -214,10 +215,7 @@ public final class Up implements Callable<Integer> {
             state.instances()
                     .forEach(instance -> rows.put(
                             instance.label(), state.url(state.run(instance).port()) + whence(instance.service())));
-            rows.put(
-                    "broker management",
-                    state.broker().managementUrl() + "  user " + state.broker().managementUser() + ", password in "
-                            + home.secrets().resolve(BrokerPart.ADMIN_SECRET));
+            rows.put("broker management", state.broker().managementUrl() + "  login: ./warren status --json");
             state.broker()
                     .peers()
                     .forEach(peer -> rows.put(peer.label(), peer.managementUrl() + "  AMQP on port " + peer.port()));

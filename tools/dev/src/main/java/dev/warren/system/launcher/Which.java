@@ -32,8 +32,12 @@ final class Which {
 
     /** The front door, as long as order-service runs. */
     Edge door() {
+        return edge(Service.ORDER);
+    }
+
+    Edge edge(Service service) {
         return compose
-                ? live().edge(Service.ORDER.label())
-                : Running.partlyIn(Home.here()).edge(Service.ORDER);
+                ? live().edge(service.label())
+                : Running.partlyIn(Home.here()).edge(service);
     }
 }

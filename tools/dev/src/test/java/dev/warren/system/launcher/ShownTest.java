@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.Certificates;
 import dev.warren.system.launcher.WatchCommand.Lanes;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Help.Ansi;
@@ -66,5 +72,26 @@ class ShownTest {
                 .isEqualTo(told);
         assertThat(ServicePart.trouble(new ObjectMapper().readTree("{\"status\": \"DOWN\"}")))
                 .isEmpty();
+    }
+
+    @Test
+    void a_listener_is_shown_the_servers_key_only_where_there_is_none_for_clients(@TempDir Path folder)
+            throws IOException {
+        var certificates = new Certificates(folder);
+        assertThat(ListenerCommand.tlsExports(certificates)).contains("server.pem'", "give it to nobody");
+
+        Files.createFile(folder.resolve("client.pem"));
+        assertThat(ListenerCommand.tlsExports(certificates))
+                .contains("authority.pem'")
+                .endsWith("client.pem'");
+    }
+
+    @Test
+    void nobody_is_advised_to_resend_while_the_provider_is_away() {
+        assertThat(OrdersCommand.duringOutage(List.of("payment-provider: failing: no answer"))
+                        .orElseThrow())
+                .contains("failing: no answer")
+                .doesNotContain("resend");
+        assertThat(OrdersCommand.duringOutage(List.of("clock: 7 s ahead"))).isEmpty();
     }
 }

@@ -89,7 +89,7 @@ abstract class Journeys {
                         .startsWith(notification.get("id").asText()))
                 .singleElement()
                 .satisfies(mail -> {
-                    assertThat(mail.at("/To/0/Address").asText()).isEqualTo("ada@example.com");
+                    assertThat(mail.at("/To/0/Address").asText()).isEqualTo("ada.rich@example.com");
                     assertThat(mail.get("Subject").asText()).containsIgnoringCase("confirmed");
                 });
     }

@@ -19,6 +19,7 @@ import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
+import dev.warren.system.text.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
 
 /** The evidence of a running system that is quiet: its databases as they were when this was made. */
 final class LiveArchive implements Archive {
@@ -130,7 +130,7 @@ final class LiveArchive implements Archive {
     public Optional<Instant> events(Consumer<Event> each) {
         var journal =
                 system.admin().get("queues/%s/%s".formatted(RabbitAdmin.encoded(system.vhost()), Definitions.JOURNAL));
-        try (var bar = new ProgressBar("journal", journal.path("messages").asLong())) {
+        try (var bar = Progress.of("journal", journal.path("messages").asLong()).build()) {
             return Journal.each(system, event -> {
                 each.accept(event);
                 bar.step();
@@ -280,7 +280,7 @@ final class LiveArchive implements Archive {
 
     @Override
     public <T> Iterator<T> shown(Iterator<T> rows, String name, long count) {
-        return ProgressBar.wrap(rows, new ProgressBarBuilder().setTaskName(name).setInitialMax(count));
+        return ProgressBar.wrap(rows, Progress.of(name, count));
     }
 
     @Override
