@@ -117,7 +117,7 @@ class RestoreIT {
         RabbitAdmin admin = rig.broker().admin();
         String vhost = rig.broker().vhost();
         admin.queues(vhost).stream()
-                .filter(queue -> queue.type().equals("quorum"))
+                .filter(queue -> queue.name().matches("(order|user|payment|notification)-service[.]events($|[.].*)"))
                 .forEach(queue ->
                         admin.delete("queues/%s/%s/contents".formatted(RabbitAdmin.encoded(vhost), queue.name())));
         rig.start();
