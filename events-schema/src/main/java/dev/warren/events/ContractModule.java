@@ -97,7 +97,7 @@ public final class ContractModule extends SimpleModule {
         public Money deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             if (!parser.isExpectedStartObjectToken()) {
                 throw JsonMappingException.from(
-                        parser, "must be a JSON object with amount and currency but was " + parser.currentToken());
+                        parser, "must be a JSON object with amount and currency but was " + found(parser));
             }
             String amount = null;
             String currency = null;
@@ -120,7 +120,7 @@ public final class ContractModule extends SimpleModule {
 
         private static String text(JsonParser parser, String field) throws IOException {
             if (!parser.hasToken(JsonToken.VALUE_STRING)) {
-                throw refused(parser, field, "is not a string: must be a JSON string but was " + parser.currentToken());
+                throw refused(parser, field, "is not a string: must be a JSON string but was " + found(parser));
             }
             return parser.getText();
         }
@@ -159,7 +159,7 @@ public final class ContractModule extends SimpleModule {
         @Override
         public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             if (!parser.hasToken(JsonToken.VALUE_STRING)) {
-                throw JsonMappingException.from(parser, "must be a JSON string but was " + parser.currentToken());
+                throw JsonMappingException.from(parser, "must be a JSON string but was " + found(parser));
             }
             try {
                 return parse.apply(parser.getText());
@@ -167,5 +167,18 @@ public final class ContractModule extends SimpleModule {
                 throw JsonMappingException.from(parser, invalid.reason());
             }
         }
+    }
+
+    /** The kind of value at which the parser stands, in JSON's words. */
+    static String found(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> "an object";
+            case START_ARRAY -> "an array";
+            case VALUE_STRING -> "a string";
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "a number";
+            case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+            case VALUE_NULL -> "null";
+            case null, default -> "no JSON value";
+        };
     }
 }

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
@@ -98,7 +99,9 @@ final class EventCodec<E> {
             }
             if (parser.nextToken() != null) {
                 throw new InvalidEventException(
-                        type.name(), "$", "must be one JSON object but was followed by " + parser.currentToken());
+                        type.name(),
+                        "$",
+                        "must be one JSON object but was followed by " + ContractModule.found(parser));
             }
             return upcast.apply(shape);
         } catch (IOException problem) {
@@ -144,7 +147,7 @@ final class EventCodec<E> {
                     new InvalidEventException(
                             type.name(),
                             path,
-                            "cannot be read (" + cause.getClass().getName() + ")");
+                            cause instanceof CharConversionException ? "is not text in UTF-8" : "cannot be read");
             };
         }
 

@@ -2,7 +2,7 @@ package dev.warren.events;
 
 /**
  * A message that is no JSON or breaks its event's rules. Permanent: trying again cannot help, so the message is
- * dead-lettered; an operator corrects and redrives it, or deletes it. It shows no name and no address, and has no cause
+ * dead-lettered; an operator corrects and redrives it, or discards it. It shows no name and no address, and has no cause
  * that would.
  */
 public final class InvalidEventException extends RuntimeException {
@@ -12,7 +12,7 @@ public final class InvalidEventException extends RuntimeException {
     private final String reason;
 
     InvalidEventException(String type, String path, String reason) {
-        super("INVALID_EVENT: %s %s %s: correct it and redrive, or delete it".formatted(type, path, reason));
+        super("INVALID_EVENT: %s %s %s: correct it and redrive, or discard it".formatted(type, path, reason));
         this.type = type;
         this.path = path;
         this.reason = reason;

@@ -12,7 +12,7 @@ public final class UnknownEventTypeException extends RuntimeException {
 
     UnknownEventTypeException(@Nullable String type, String known) {
         super("UNKNOWN_EVENT_TYPE: " + Checks.shown(type) + " is not in the catalogue; " + known
-                + ": deploy a release that knows it and redrive, or delete it");
+                + ": deploy a release that knows it and redrive, or discard it");
         this.type = type;
     }
 

@@ -151,6 +151,6 @@ class CatalogueTest {
         assertThatExceptionOfType(UnknownEventTypeException.class)
                 .isThrownBy(() -> Catalogue.read(type, new byte[0]))
                 .withMessage("UNKNOWN_EVENT_TYPE: " + problem
-                        + ": deploy a release that knows it and redrive, or delete it");
+                        + ": deploy a release that knows it and redrive, or discard it");
     }
 }

@@ -43,7 +43,7 @@ class MoneyJsonTest {
 
     @Test
     void each_mistake_has_its_own_words() {
-        assertRefused(HTTP, json("12.5", "EUR"), "is not a string: must be a JSON string but was VALUE_NUMBER_FLOAT");
+        assertRefused(HTTP, json("12.5", "EUR"), "is not a string: must be a JSON string but was a number");
         assertRefused(
                 HTTP,
                 json("\"dear\"", "EUR"),

@@ -32,7 +32,7 @@ class UnreadableMessagesTest {
     void what_is_no_json_is_refused(String json) {
         assertThat(refusal("user.erased.v1", json.getBytes(UTF_8)).getMessage())
                 .startsWith("INVALID_EVENT: user.erased.v1 $")
-                .endsWith(": correct it and redrive, or delete it");
+                .endsWith(": correct it and redrive, or discard it");
     }
 
     @Test
@@ -42,7 +42,7 @@ class UnreadableMessagesTest {
                 .hasMessageContaining("(Unrecognized token 'x'");
         assertThat(refusal("order.placed.v1", Golden.with("order.placed.v1", "\"quantity\": 3", "\"quantity\": 0")))
                 .hasMessage("INVALID_EVENT: order.placed.v1 $.items[0].quantity must be between 1 and 10000 but was 0:"
-                        + " correct it and redrive, or delete it");
+                        + " correct it and redrive, or discard it");
         assertThat(refusal("order.placed.v1", Golden.with("order.placed.v1", "\"pm_card_visa\"", "1")))
                 .hasMessageContaining("$.paymentMethod must be a JSON string:");
         assertThat(refusal("user.erased.v1", "{}".getBytes(UTF_8)))

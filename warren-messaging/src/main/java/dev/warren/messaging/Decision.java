@@ -3,6 +3,7 @@ package dev.warren.messaging;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** The outcome of {@link Decider#decide}: data only, carried out by the runtime. */
 public sealed interface Decision<S, F> {
@@ -52,5 +53,11 @@ public sealed interface Decision<S, F> {
 
     static <S, F> Decision<S, F> contradiction(String reason) {
         return new Contradiction<>(reason);
+    }
+
+    /** What the reason of a contradiction calls an input: {@code 'payment captured'} for a {@code PaymentCaptured}. */
+    static String inWords(Object input) {
+        String words = input.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ");
+        return "'" + words.toLowerCase(Locale.ROOT) + "'";
     }
 }

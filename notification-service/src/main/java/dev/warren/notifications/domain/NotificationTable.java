@@ -64,7 +64,7 @@ final class NotificationTable {
                 && !news.total().equals(state.notice().total())) {
             return Decision.contradiction("%s for order %s cannot be: the order costs %s, not %s"
                     .formatted(
-                            news.getClass().getSimpleName(),
+                            Decision.inWords(news),
                             news.orderId(),
                             state.notice().total(),
                             news.total()));
@@ -225,6 +225,6 @@ final class NotificationTable {
 
     private static Decision<Notification, SendMail> impossible(MailResult result, String because) {
         return Decision.contradiction("%s for the %s mail of order %s cannot be: %s"
-                .formatted(result.getClass().getSimpleName(), result.topic(), result.orderId(), because));
+                .formatted(Decision.inWords(result), result.topic(), result.orderId(), because));
     }
 }

@@ -1,6 +1,7 @@
 package dev.warren.notifications.mail;
 
 import dev.warren.messaging.UntrustedPeerException;
+import dev.warren.messaging.database.Failures;
 import dev.warren.notifications.mail.SmtpLogin.MailServerException;
 import jakarta.mail.MessagingException;
 import java.util.Optional;
@@ -73,9 +74,9 @@ final class ServerCondition {
                 .formatted(server, answer);
     }
 
-    /** The class of what went wrong, as messages can hold an address. */
+    /** The kind of what went wrong, as messages can hold an address. */
     private static String kind(MessagingException failure) {
         Exception cause = failure.getNextException();
-        return (cause == null ? failure : cause).getClass().getSimpleName();
+        return Failures.kind(cause == null ? failure : cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren.notifications.mail;
 
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.time.OnwardClock;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import jakarta.mail.AuthenticationFailedException;
@@ -97,7 +98,7 @@ final class SmtpLogin {
         } catch (IOException e) {
             throw new MailServerException(
                     "SMTP_PASSWORD_FILE: notifications.smtp.password-file must be a file that this service can read but was %s (%s)"
-                            .formatted(settings.passwordFile(), e.getClass().getSimpleName()),
+                            .formatted(settings.passwordFile(), Failures.kind(e)),
                     e);
         }
     }

@@ -94,10 +94,9 @@ public final class SmtpMailer implements NotificationChannel {
         return condition.isDown();
     }
 
-    /** A defect, with its class and its place but not its message, which can hold an address. */
+    /** A defect, with its kind and its place but not its message, which can hold an address. */
     private static IllegalStateException withoutWords(SendMail mail, Throwable defect) {
-        var told = new IllegalStateException(
-                mail + " cannot be sent: " + defect.getClass().getSimpleName());
+        var told = new IllegalStateException(mail + " cannot be sent: " + Failures.kind(defect));
         told.setStackTrace(defect.getStackTrace());
         return told;
     }

@@ -1,5 +1,6 @@
 package dev.warren.notifications.mail;
 
+import dev.warren.messaging.database.Failures;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Tls;
@@ -109,7 +110,7 @@ record SmtpSessions(Session usual, Session international) {
                 context.init(null, trust.getTrustManagers(), null);
                 return context;
             } catch (IOException | GeneralSecurityException e) {
-                throw unusable(pem, e.getClass().getSimpleName(), e);
+                throw unusable(pem, Failures.kind(e), e);
             }
         }
 

@@ -229,8 +229,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> impossible(Answer answer, String because) {
-        return Decision.contradiction("%s for order %s cannot be: %s"
-                .formatted(answer.getClass().getSimpleName(), answer.orderId(), because));
+        return Decision.contradiction(
+                "%s for order %s cannot be: %s".formatted(Decision.inWords(answer), answer.orderId(), because));
     }
 
     private static CancellationReason because(CreditRefusal refusal) {

@@ -25,6 +25,7 @@ import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
+import dev.warren.messaging.Decision;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
@@ -93,16 +94,17 @@ class OrderSagaTest {
         given(anOrderAwaitingCredit())
                 .when(new PaymentCaptured(ORDER, USER, TOTAL), LATER)
                 .isAContradiction(
-                        "PaymentCaptured for order %s cannot be: no payment was requested yet".formatted(ORDER));
+                        "'payment captured' for order %s cannot be: no payment was requested yet".formatted(ORDER));
         given(anOrderAwaitingPayment())
                 .when(new CreditRefused(ORDER, USER, CreditRefusal.UNKNOWN_USER), LATER)
-                .isAContradiction("CreditRefused for order %s cannot be: the credit is reserved".formatted(ORDER));
+                .isAContradiction("'credit refused' for order %s cannot be: the credit is reserved".formatted(ORDER));
         given(aConfirmedOrder())
                 .when(new PaymentDeclined(ORDER, USER, TOTAL), LATER)
-                .isAContradiction("PaymentDeclined for order %s cannot be: the payment is captured".formatted(ORDER));
+                .isAContradiction(
+                        "'payment declined' for order %s cannot be: the payment is captured".formatted(ORDER));
         givenNoOrder()
                 .when(new CreditReserved(ORDER, USER, TOTAL), LATER)
-                .isAContradiction("CreditReserved for order %s cannot be: there is no such order".formatted(ORDER));
+                .isAContradiction("'credit reserved' for order %s cannot be: there is no such order".formatted(ORDER));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -111,8 +113,7 @@ class OrderSagaTest {
             Answer answer, Order state, String because) {
         given(state)
                 .when(answer, LATER)
-                .isAContradiction("%s for order %s cannot be: %s"
-                        .formatted(answer.getClass().getSimpleName(), ORDER, because));
+                .isAContradiction("%s for order %s cannot be: %s".formatted(Decision.inWords(answer), ORDER, because));
     }
 
     static Stream<Arguments> mistaken() {

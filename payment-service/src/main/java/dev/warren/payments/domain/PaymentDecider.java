@@ -188,6 +188,6 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
 
     private static Decision<Payment, ProviderCall> impossible(PaymentInput input, String because) {
         return Decision.contradiction(
-                "%s for order %s cannot be: %s".formatted(input.getClass().getSimpleName(), input.orderId(), because));
+                "%s for order %s cannot be: %s".formatted(Decision.inWords(input), input.orderId(), because));
     }
 }

@@ -55,16 +55,12 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
             Account account, @Nullable Reservation reservation, OrderInput input, Instant now) {
         if (reservation != null && !reservation.userId().equals(input.userId())) {
             return Decision.contradiction("order %s belongs to user %s but %s names user %s"
-                    .formatted(
-                            input.orderId(),
-                            reservation.userId(),
-                            input.getClass().getSimpleName(),
-                            input.userId()));
+                    .formatted(input.orderId(), reservation.userId(), Decision.inWords(input), input.userId()));
         }
         if (reservation != null && !reservation.isAbout(input.total())) {
             return Decision.contradiction(
                     "%s for order %s cannot be: it names %s, and another amount or currency was told before"
-                            .formatted(input.getClass().getSimpleName(), input.orderId(), input.total()));
+                            .formatted(Decision.inWords(input), input.orderId(), input.total()));
         }
         return switch (reservation) {
             case null ->

@@ -166,7 +166,7 @@ class CreditDeciderTest {
     void an_order_that_now_names_another_amount_or_currency_is_impossible() {
         given(anAccountWithAReservation())
                 .when(new OrderCancelled(ORDER, USER, euros("0.01")))
-                .isImpossible("OrderCancelled for order %s cannot be: it names EUR 0.01".formatted(ORDER));
+                .isImpossible("'order cancelled' for order %s cannot be: it names EUR 0.01".formatted(ORDER));
         given(anAccountWithAReservation()).when(placed(euros("99.00"))).isImpossible("it names EUR 99.00");
         given(accountOf(aUser(), aReleasedReservation()))
                 .when(placed(euros("99.00")))

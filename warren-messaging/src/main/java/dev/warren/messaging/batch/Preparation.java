@@ -61,9 +61,6 @@ final class Preparation {
     }
 
     private static String firstLine(Throwable e) {
-        return String.valueOf(Failures.deepest(e).getMessage())
-                .lines()
-                .findFirst()
-                .orElse(e.toString());
+        return Failures.inWords(Failures.deepest(e)).lines().findFirst().orElse("");
     }
 }

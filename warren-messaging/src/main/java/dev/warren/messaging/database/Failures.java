@@ -96,11 +96,7 @@ public enum Failures {
                 && (message == null || message.equals(e.getCause().toString()))) {
             return inWords(e.getCause());
         }
-        String kind = e.getClass()
-                .getSimpleName()
-                .replaceFirst("(?<=.)(Exception|Error)$", "")
-                .replaceAll("(?<=[a-z])(?=[A-Z])", " ")
-                .toLowerCase(Locale.ROOT);
+        String kind = kind(e);
         if (message == null || message.isBlank()) {
             return kind.isEmpty() ? "no reason given" : kind;
         }
@@ -108,5 +104,14 @@ public enum Failures {
         return e instanceof FileSystemException || e instanceof UnknownHostException || e instanceof Error
                 ? kind + ": " + message
                 : message;
+    }
+
+    /** What kind of failure it is, such as "socket timeout": for where its message may hold a secret or personal data. */
+    public static String kind(Throwable e) {
+        return e.getClass()
+                .getSimpleName()
+                .replaceFirst("(?<=.)(Exception|Error)$", "")
+                .replaceAll("(?<=[a-z])(?=[A-Z])", " ")
+                .toLowerCase(Locale.ROOT);
     }
 }

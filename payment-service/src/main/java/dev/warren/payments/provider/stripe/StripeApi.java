@@ -126,8 +126,7 @@ public final class StripeApi {
     /** Never the library's message: it may quote the key or a whole intent, with its client secret. */
     static String inWords(StripeException e) {
         return status(e) == 0
-                ? "Stripe did not answer (%s)"
-                        .formatted(Failures.deepest(e).getClass().getSimpleName())
+                ? "Stripe did not answer (%s)".formatted(Failures.kind(Failures.deepest(e)))
                 : "Stripe answered %s %s to request %s"
                         .formatted(
                                 status(e), Objects.requireNonNullElse(e.getCode(), "without a code"), e.getRequestId());

@@ -90,8 +90,8 @@ final class Deliveries {
                     found.add(
                             "message in the inbox of " + service,
                             id,
-                            "said by somebody and bound",
-                            event == null ? "said by nobody" : event.type());
+                            "published by somebody and bound",
+                            event == null ? "published by nobody" : event.type());
                 }
             }
         });

@@ -107,7 +107,13 @@ final class Money {
             String kind,
             @Nullable String reference,
             long amount,
-            @Nullable String of) {}
+            @Nullable String of) {
+        @Override
+        public String toString() {
+            return kind + (reference == null ? "" : " " + reference) + " of " + amount + " minor units"
+                    + (of == null ? "" : " from " + of);
+        }
+    }
 
     private static Set<Moved> expected(Payment it) {
         if (it.returned() != null) {

@@ -141,7 +141,7 @@ final class Sagas {
             }
             var step = new SagaTable.Row(before, event.type(), event.reason(), causeOf(event, facts));
             if (!table.contains(step)) {
-                found.add("step " + event.sequence() + " of", aggregate, "a row of its table", step);
+                found.add("step " + event.sequence() + " of", aggregate, "a step that the saga allows", step);
             }
             before = event.type();
         }
@@ -152,7 +152,7 @@ final class Sagas {
             return null;
         }
         Event cause = facts.byId.get(event.cause());
-        return cause == null ? "a message that nobody said: " + event.cause() : cause.type();
+        return cause == null ? "a message that nobody published: " + event.cause() : cause.type();
     }
 
     /**
@@ -171,7 +171,15 @@ final class Sagas {
                 @Nullable String before,
                 String says,
                 @Nullable String reason,
-                @Nullable String cause) {}
+                @Nullable String cause) {
+            @Override
+            public String toString() {
+                return says
+                        + (reason == null ? "" : " (" + reason + ")")
+                        + (before == null ? " at the start" : " after " + before)
+                        + (cause == null ? "" : ", caused by " + cause);
+            }
+        }
 
         private static final String PLACED = "order.placed.v2";
         private static final String REQUESTED = "order.payment-requested.v1";

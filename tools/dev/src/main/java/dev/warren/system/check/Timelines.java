@@ -29,7 +29,7 @@ final class Timelines {
                 .collect(Collectors.groupingBy(Event::order));
         for (UUID order : facts.orders.keySet()) {
             List<Line> timeline = timelines.getOrDefault(order, List.of());
-            found.equal("what the timeline lets the order say,", order, said(order, facts), ids(timeline, true));
+            found.equal("published events in the timeline of order", order, said(order, facts), ids(timeline, true));
             received(order, heard.getOrDefault(order, List.of()), handled, ids(timeline, false), found);
         }
     }
@@ -52,7 +52,8 @@ final class Timelines {
                 found.add("timeline of order", order, event.type() + " " + event.id(), "no such line");
             }
         }
-        strangers.forEach(id -> found.add("timeline of order", order, "what somebody said to it", "event " + id));
+        strangers.forEach(
+                id -> found.add("timeline of order", order, "an event that was published for it", "event " + id));
     }
 
     private static List<UUID> ids(List<Line> timeline, boolean said) {
