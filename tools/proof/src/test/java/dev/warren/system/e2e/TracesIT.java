@@ -39,7 +39,7 @@ class TracesIT {
     /** From its publication on, who hears an event and what that leads to; the caller's own span comes before. */
     private static final List<String> EVERY_HOP = List.of(
             "the caller > POST",
-            "POST > call order-service",
+            "POST > POST",
             "POST > POST /orders",
             "POST /orders > decide PlaceOrder",
             "decide PlaceOrder > publish order.events:order.placed.v2",
