@@ -112,6 +112,8 @@ final class Publisher implements AutoCloseable {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
         var message = write(transaction, id, new Said(event, micros(time), time), causation, trace);
         outbox.insertUntil(transaction, message, time, claimAge);
+        // Nothing goes out yet, but a service at rest would look too late.
+        relay.accept(List.of());
         return id;
     }
 

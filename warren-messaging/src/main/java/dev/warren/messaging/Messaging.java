@@ -226,8 +226,8 @@ public final class Messaging implements AutoCloseable {
 
     /** The tables are there. Nothing is given up, claimed or cleaned before it is known what time it is. */
     private void prepared() throws InterruptedException {
-        surroundings.clock().follow(surroundings.database());
-        served(deadLetters).start(served(links).consuming());
+        surroundings.clock().follow(surroundings.database(), this::isAtRest);
+        served(deadLetters).start(served(links).consuming(), this::isAtRest);
         // Whoever has waited for the tables may submit a command at once.
         served(runtime).open();
         tables.countDown();
@@ -359,6 +359,11 @@ public final class Messaging implements AutoCloseable {
      */
     public boolean isReady() {
         return runtime != null && runtime.databaseTrouble() == null && !runtime.lacksTopology();
+    }
+
+    /** Whether nothing is under way or soon due: what asks the database by a timer may do so seldom. */
+    public boolean isAtRest() {
+        return runtime != null && runtime.isAtRest();
     }
 
     /** Each part of the service by its name; {@code up} and {@code yes} are good, anything else says what is wrong. */

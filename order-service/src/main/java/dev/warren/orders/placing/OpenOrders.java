@@ -2,6 +2,7 @@ package dev.warren.orders.placing;
 
 import dev.warren.edge.settings.Live;
 import dev.warren.edge.settings.LiveSettings;
+import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.storage.Orders;
@@ -26,14 +27,18 @@ import org.slf4j.LoggerFactory;
 public final class OpenOrders {
 
     private static final Logger log = LoggerFactory.getLogger(OpenOrders.class);
+    private static final int TICKS_AT_REST = 30;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final Orders orders;
     private final Supplier<PlacingSettings> settings;
+    private final Messaging messaging;
     private volatile int open;
     private volatile boolean full;
+    private long ticks;
 
-    OpenOrders(Orders orders, PlacingSettings settings, LiveSettings live, MeterRegistry meters) {
+    OpenOrders(Orders orders, PlacingSettings settings, LiveSettings live, Messaging messaging, MeterRegistry meters) {
+        this.messaging = messaging;
         this.orders = orders;
         this.settings = live.follow(settings);
         Gauge.builder("warren.orders.open", () -> open)
@@ -43,6 +48,10 @@ public final class OpenOrders {
 
     @Scheduled(fixedDelay = "1s")
     void count() {
+        // An open order has a deadline, and whichever instance took it, a near one ends the rest.
+        if (open == 0 && messaging.isAtRest() && ticks++ % TICKS_AT_REST != 0) {
+            return;
+        }
         try {
             boolean wasFull = full;
             int limit = settings.get().openLimit();

@@ -52,7 +52,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     /** How long the loop waits for arrivals before it looks after confirms and deadlines. */
     private static final Duration TICK = Duration.ofMillis(50);
 
-    /** The same while no confirm is awaited. */
+    /** The same while nobody waits for the outbox: what is confirmed then mostly leaves with the next batch, and takes no commit of its own. */
     private static final Duration IDLE_TICK = Duration.ofMillis(200);
 
     /** Works for a third of the time at most, unless batches are full. */
@@ -145,7 +145,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         open();
         try {
             while (!isFinished()) {
-                round(outgoing.isIdle() ? IDLE_TICK : TICK);
+                round(housekeeping.isDraining() || stopping.getCount() == 0 ? TICK : IDLE_TICK);
                 Optional.ofNullable(errands.poll()).ifPresent(Runnable::run);
             }
         } finally {

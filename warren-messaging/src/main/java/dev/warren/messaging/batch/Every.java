@@ -23,6 +23,10 @@ final class Every {
         return true;
     }
 
+    void done(Instant now) {
+        last = now;
+    }
+
     void hurry() {
         last = null;
     }

@@ -15,10 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a service does once a second: sweep its outbox, know its backlog, and move deadlines by the time it could not publish. */
+/** What a service does once a second, and less often at rest: sweep its outbox, know its backlog, and move deadlines by the time it could not publish. */
 final class Housekeeping<S, I> {
 
     private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
@@ -34,11 +35,20 @@ final class Housekeeping<S, I> {
     /** Until it is looked again whether any deadline passes soon, and a second more. */
     private static final Duration AHEAD = Duration.ofSeconds(2);
 
+    /** Below the shortest outage, or rest would count as one. */
+    private static final Duration AT_REST = Duration.ofSeconds(4);
+
+    /** A service with a deadline nearer than this is not at rest. */
+    private static final Duration FAR = Duration.ofMinutes(10);
+
     private final Database database;
     private final States<?, S, I> states;
     private final Outgoing outgoing;
     private final OutboxConfiguration settings;
     private final Every second = new Every(Duration.ofSeconds(1));
+    private final Every seldom = new Every(AT_REST);
+    private final AtomicBoolean stirred = new AtomicBoolean();
+    private volatile boolean foundNothing;
     private boolean publishing;
     private boolean outageCounted;
     private boolean moreWaits;
@@ -75,6 +85,11 @@ final class Housekeeping<S, I> {
                 .register(meters);
     }
 
+    /** Whether more waits in the outbox than was claimed. */
+    boolean isDraining() {
+        return moreWaits;
+    }
+
     boolean isFull() {
         return backlog.messages() >= settings.capacity();
     }
@@ -96,10 +111,22 @@ final class Housekeeping<S, I> {
     /** To be called whenever something was decided, which may have set a deadline. */
     void decided() {
         deadlinesExpected = true;
+        stir();
+    }
+
+    /** Ends the rest; from any thread. */
+    void stir() {
+        stirred.set(true);
+    }
+
+    /** Whether the last look found nothing in the outbox and no deadline near, and nothing has happened since the one before. */
+    boolean isAtRest() {
+        return foundNothing && !stirred.get();
     }
 
     /** Makes the next {@link #run} ask the database, to find out whether it is back. */
     void hurry() {
+        stir();
         second.hurry();
     }
 
@@ -127,9 +154,12 @@ final class Housekeeping<S, I> {
         if (!publishing) {
             outageCounted = false;
         } else if (!before) {
-            second.hurry();
+            hurry();
         }
-        boolean due = second.isDue(now);
+        boolean due = (!isAtRest() || seldom.isDue(now)) && second.isDue(now);
+        if (due) {
+            seldom.done(now);
+        }
         // A backlog drains as fast as it is confirmed, not by the second.
         if (due || publishing && moreWaits && outgoing.isHalfEmpty()) {
             moreWaits = false;
@@ -154,7 +184,10 @@ final class Housekeeping<S, I> {
                 : database.outbox().claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         if (due) {
             backlog = database.outbox().backlog(transaction, settings.capacity());
-            deadlinesExpected = !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
+            boolean isAnyNear = !states.due(transaction, now.plus(FAR), 1).isEmpty();
+            foundNothing = !stirred.getAndSet(false) && publishing && backlog.messages() == 0 && !isAnyNear;
+            deadlinesExpected =
+                    isAnyNear && !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
             overdue = deadlinesExpected
                     ? states.due(transaction, now, OVERDUE_COUNTED).size()
                     : 0;

@@ -161,7 +161,13 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Takes over messages that somebody else has committed to the outbox; never blocks. */
     public void relay(List<Message> messages) {
+        loop.housekeeping.stir();
         relay.offer(messages);
+    }
+
+    /** Whether nothing is under way or soon due, so that the database need hardly be asked. */
+    public boolean isAtRest() {
+        return loop.housekeeping.isAtRest();
     }
 
     /** Handles dead letters and rolls it back; the reason of each that fails. */

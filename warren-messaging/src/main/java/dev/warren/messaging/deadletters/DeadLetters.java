@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,12 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Begins to drain the dead queue; everything else needs the database alone. */
     public void start(Link consuming) {
-        var started = new Drain(consuming, participant.deadQueue(), this);
+        start(consuming, () -> false);
+    }
+
+    /** The same for a service that is at rest at times. */
+    public void start(Link consuming, BooleanSupplier isAtRest) {
+        var started = new Drain(consuming, participant.deadQueue(), this, isAtRest);
         drain = started;
         started.start();
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,16 +27,19 @@ final class Drain implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
     private static final int AT_ONCE = 100;
     private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int TICKS_AT_REST = 30;
     private static final Duration STOP = Duration.ofSeconds(1);
 
     private final DeadLetters letters;
     private final Listener listener;
+    private final BooleanSupplier isAtRest;
     private final Thread thread;
     private final LinkedBlockingQueue<Delivery> waiting = new LinkedBlockingQueue<>();
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
-    Drain(Link link, String queue, DeadLetters letters) {
+    Drain(Link link, String queue, DeadLetters letters, BooleanSupplier isAtRest) {
+        this.isAtRest = isAtRest;
         this.letters = letters;
         this.listener = new Listener(link, queue, AT_ONCE, new Upkeep() {}, waiting::add);
         this.thread = Waits.thread("dead-letters", this::run);
@@ -47,8 +51,15 @@ final class Drain implements AutoCloseable {
     }
 
     private void run() throws InterruptedException {
-        while (!stopping.isDone()) {
-            drain(take());
+        boolean isCounted = false;
+        for (long tick = 1; !stopping.isDone(); tick++) {
+            List<Delivery> batch = take();
+            // What another instance has stored is counted later.
+            boolean isQuiet = batch.isEmpty() && isCounted && letters.parked() == 0 && isAtRest.getAsBoolean();
+            if (!isQuiet || tick % TICKS_AT_REST == 0) {
+                drain(batch);
+                isCounted = batch.isEmpty();
+            }
         }
     }
 

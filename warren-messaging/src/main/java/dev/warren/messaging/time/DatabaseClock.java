@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DatabaseClock.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int TICKS_AT_REST = 30;
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** People's clocks are off by less; tokens and certificates bear as much. */
@@ -54,12 +56,22 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
      * once, before anything is done by time.
      */
     public void follow(DataSource database) throws InterruptedException {
+        follow(database, () -> false);
+    }
+
+    /** The same for a service that is at rest at times: then it looks twice a minute, and when the machine's clock has jumped, as after a sleep. */
+    public void follow(DataSource database, BooleanSupplier isAtRest) throws InterruptedException {
         while (!measure(database) && !Waits.happens(closing, PAUSE)) {
             // It is asked again.
         }
         Waits.thread("clock", () -> {
-                    while (!Waits.happens(closing, INTERVAL)) {
-                        measure(database);
+                    for (long tick = 1; !Waits.happens(closing, INTERVAL); tick++) {
+                        Duration jump = Duration.between(instant(), machine.instant())
+                                .minus(ahead)
+                                .abs();
+                        if (!isAtRest.getAsBoolean() || tick % TICKS_AT_REST == 0 || jump.compareTo(PAUSE) > 0) {
+                            measure(database);
+                        }
                     }
                 })
                 .start();

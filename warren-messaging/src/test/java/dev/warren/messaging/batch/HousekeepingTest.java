@@ -1,0 +1,119 @@
+package dev.warren.messaging.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.States;
+import dev.warren.messaging.States.Change;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.Outbox.Backlog;
+import dev.warren.messaging.outbox.Outgoing;
+import dev.warren.messaging.outbox.Publishing;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How often a service asks its database while nothing arrives. */
+class HousekeepingTest implements States<String, String, String> {
+
+    private Instant now = Instant.parse("2026-01-31T12:00:00Z");
+    private Instant published = now;
+    private Instant deadline = Instant.MAX;
+    private int waiting;
+    private int looks;
+
+    private final Outbox outbox = new Outbox() {
+        @Override
+        public List<Message> claim(Connection transaction, Instant at, Duration age, int limit, long large) {
+            return List.of();
+        }
+
+        @Override
+        public Backlog backlog(Connection connection, int limit) {
+            looks++;
+            return new Backlog(waiting, null);
+        }
+    };
+    private final Publishing publishing = new Publishing() {
+        @Override
+        public Instant lastAt(Connection transaction) {
+            return published;
+        }
+
+        @Override
+        public void at(Connection transaction, Instant at) {
+            published = at;
+        }
+    };
+    private final Housekeeping<String, String> housekeeping = new Housekeeping<>(
+            new Database(work -> work.in(null), null, outbox, null, publishing),
+            this,
+            new Outgoing(10) {
+                @Override
+                public boolean isPublishing() {
+                    return true;
+                }
+            },
+            Settings.read(OutboxConfiguration.class, (name, type) -> null));
+
+    @BeforeEach
+    void itComesToRest() throws SQLException {
+        looksWithin(2);
+    }
+
+    @Test
+    void at_rest_it_looks_every_four_seconds_and_at_once_when_something_happens() throws SQLException {
+        assertThat(looksWithin(40)).isEqualTo(10);
+        housekeeping.decided();
+        assertThat(looksWithin(1)).isOne();
+    }
+
+    @Test
+    void a_deadline_of_another_instance_ends_the_rest() throws SQLException {
+        deadline = now.plusSeconds(60);
+        looksWithin(4);
+        assertThat(looksWithin(10)).isEqualTo(10);
+    }
+
+    @Test
+    void so_does_a_message_that_another_has_left_behind() throws SQLException {
+        waiting = 1;
+        looksWithin(4);
+        assertThat(looksWithin(10)).isEqualTo(10);
+    }
+
+    private int looksWithin(int seconds) throws SQLException {
+        looks = 0;
+        for (int i = 0; i < 5 * seconds; i++) {
+            housekeeping.run(now);
+            now = now.plusMillis(200);
+        }
+        return looks;
+    }
+
+    @Override
+    public List<String> due(Connection connection, Instant by, int limit) {
+        return deadline.isAfter(by) ? List.of() : List.of("passed");
+    }
+
+    @Override
+    public void postpone(Connection transaction, Duration by) {
+        throw new AssertionError("rest was taken for an outage of " + by);
+    }
+
+    @Override
+    public Map<String, String> load(Connection transaction, Collection<String> inputs) {
+        return Map.of();
+    }
+
+    @Override
+    public void save(Connection transaction, Collection<Change<String>> changes) {}
+}
