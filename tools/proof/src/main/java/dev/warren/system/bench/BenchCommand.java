@@ -1,5 +1,6 @@
 package dev.warren.system.bench;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.WritingCommand;
@@ -84,6 +85,11 @@ public final class BenchCommand extends WritingCommand {
             description = "How often everything is measured; figures are medians (default: ${DEFAULT-VALUE}).")
     private int runs;
 
+    @Option(
+            names = "--at-rest",
+            description = "Place no orders: measure for --seconds what the running system costs at rest.")
+    private boolean atRest;
+
     @Option(names = "--json", description = "End with one line of JSON.")
     private boolean json;
 
@@ -91,6 +97,14 @@ public final class BenchCommand extends WritingCommand {
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = out();
         Home home = Home.here();
+        if (atRest) {
+            Rest rest = Rest.of(subject(Running.in(home)), plan().lasting());
+            rest.lines().forEach(out::println);
+            if (json) {
+                out.println(new ObjectMapper().writeValueAsString(rest));
+            }
+            return 0;
+        }
         Measurement measurement;
         try (var shown = new Shown()) {
             var bench = new Bench(plan(), shown);

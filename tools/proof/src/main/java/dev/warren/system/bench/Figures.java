@@ -32,6 +32,8 @@ final class Figures {
             confirmed.set(it.stint().name(), JSON.valueToTree(it.confirmed().millis()));
             accepted.set(it.stint().name(), JSON.valueToTree(it.accepted().millis()));
         });
+        ObjectNode paced = figures.putObject("cpuMsPerOrderAt");
+        run.open().forEach(it -> paced.set(it.stint().name(), of(it).get("cpuMsPerOrder")));
         ObjectNode each = figures.putObject("perOrder");
         run.work().counts().forEach((what, count) -> each.put(what, count / orders));
         ObjectNode allocated = figures.putObject("allocatedBytesPerOrder");
@@ -89,6 +91,10 @@ final class Figures {
         });
         lines.add("CPU-ms per order, closed loop");
         cpu(figures, lines);
+        lines.add("CPU-ms per order in all, at fixed rates");
+        figures.get("cpuMsPerOrderAt")
+                .properties()
+                .forEach(it -> lines.add(row(it.getKey(), it.getValue().get("total"), 1, 1)));
         lines.add("per order, closed loop");
         figures.get("perOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 2)));
         figures.get("allocatedBytesPerOrder")

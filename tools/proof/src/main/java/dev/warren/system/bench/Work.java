@@ -31,6 +31,8 @@ record Work(Map<String, Double> counts, Map<String, Double> allocated, Map<Strin
     static final String STATEMENTS = "statements in them";
     static final String WAL = "bytes of write-ahead log";
 
+    static final String COUNTS_TRANSACTIONS =
+            "select xact_commit + xact_rollback from pg_stat_database where datname = current_database()";
     private static final String COUNTS_STATEMENTS =
             "select count(*) from pg_extension where extname = 'pg_stat_statements'";
 
@@ -64,8 +66,7 @@ record Work(Map<String, Double> counts, Map<String, Double> allocated, Map<Strin
     }
 
     private static void countInDatabase(Subject subject, String service, Map<String, Double> counts) {
-        counts.merge(TRANSACTIONS, (double) subject.live().count(service, """
-                select xact_commit + xact_rollback from pg_stat_database where datname = current_database()"""), Double::sum);
+        counts.merge(TRANSACTIONS, (double) subject.live().count(service, COUNTS_TRANSACTIONS), Double::sum);
         if (subject.live().count(service, COUNTS_STATEMENTS) > 0) {
             // Without those that only begin and end transactions.
             counts.merge(STATEMENTS, (double) subject.live().count(service, """

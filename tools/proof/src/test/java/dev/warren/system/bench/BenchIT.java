@@ -58,6 +58,15 @@ class BenchIT {
     }
 
     @Test
+    void measures_what_a_system_costs_at_rest(Rig rig) throws Exception {
+        Rest rest = Rest.of(subject(rig, rig.live()), Duration.ofSeconds(1));
+        assertThat(rest.cores())
+                .containsKeys("order-service", "broker", "database")
+                .hasSize(6);
+        assertThat(rest.residentMebibytes()).isBetween(100L, 4_000L);
+    }
+
+    @Test
     void books_that_cannot_be_read_are_a_finding_and_not_the_end_of_what_was_measured(Rig rig) {
         var live = rig.live();
         var nobody = new ConnectionFactory();
