@@ -1691,6 +1691,16 @@ components:
             routes:
               - /orders
               - "/orders/{id}"
+            profile:
+              ready: true
+              foreign: false
+              publishes:
+                - order.placed.v2
+              consumes:
+                - payment.captured.v1
+              answers: []
+              documents:
+                openapi: /openapi
     registry.left.v1:
       name: registry.left.v1
       title: Left
@@ -2900,6 +2910,43 @@ components:
             type: string
             minLength: 1
             maxLength: 500
+        profile:
+          type: object
+          description: "What else it tells of itself; left out, it counts as ready."
+          required:
+            - ready
+            - foreign
+            - publishes
+            - consumes
+            - answers
+            - documents
+          properties:
+            ready:
+              type: boolean
+              description: Whether it wants to be called.
+            foreign:
+              type: boolean
+              description: Whether another instance announces it.
+            publishes:
+              type: array
+              description: Types of events.
+              items:
+                type: string
+            consumes:
+              type: array
+              description: Types of events.
+              items:
+                type: string
+            answers:
+              type: array
+              description: Types of requests.
+              items:
+                type: string
+            documents:
+              type: object
+              description: "Links by their kind, openapi or asyncapi."
+              additionalProperties:
+                type: string
     registry.left.v1:
       title: Left
       description: An instance of a service is stopping and must not be asked any more.

@@ -1684,6 +1684,149 @@ paths:
           $ref: "#/components/responses/Unavailable"
       tags:
         - Management
+  /registry:
+    get:
+      summary: "All live instances as server-sent events: each has the whole list, as `GET /services` has it."
+      description: "All live instances as server-sent events: each has the whole list, as `GET /services` has it. One comes at once, one with each change, and one every 15 seconds."
+      operationId: watchRegistry
+      parameters:
+        - name: name
+          in: query
+          description: of the one service to watch
+          schema:
+            type: string
+        - name: healthy
+          in: query
+          description: whether to leave out those that are suspect or not ready
+          schema:
+            type: boolean
+            default: false
+      responses:
+        "200":
+          description: "until either side closes it, or the token expires"
+          content:
+            text/event-stream:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Management
+  /registry/{name}:
+    put:
+      summary: "Registers an instance, or renews its lease."
+      description: "Registers an instance, or renews its lease. Every edge then passes the path of that name, and all below it, on to the service."
+      operationId: registerInstance
+      parameters:
+        - name: name
+          in: path
+          description: of the service; a registrant's token must have it as its subject
+          required: true
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Registration"
+        required: true
+      responses:
+        "200":
+          description: the lease
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Lease"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "NAME_TAKEN, TOO_MANY_INSTANCES"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Management
+  /registry/{name}/{id}:
+    delete:
+      summary: Ends a lease at once.
+      operationId: leaveRegistry
+      parameters:
+        - name: name
+          in: path
+          required: true
+          schema:
+            type: string
+        - $ref: "#/components/parameters/id"
+      responses:
+        "204":
+          description: it has left
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      tags:
+        - Management
   /schemas:
     get:
       summary: Every schema there is.
@@ -1762,13 +1905,20 @@ paths:
     get:
       summary: "Every live instance of every service, as its heartbeats tell."
       operationId: services
+      parameters:
+        - name: healthy
+          in: query
+          description: whether to leave out those that are suspect or not ready
+          schema:
+            type: boolean
+            default: false
       responses:
         "200":
           description: as asked for
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Page_ServicesController.LiveInstance_"
+                $ref: "#/components/schemas/Page_LiveInstance_"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1801,13 +1951,18 @@ paths:
           required: true
           schema:
             type: string
+        - name: healthy
+          in: query
+          schema:
+            type: boolean
+            default: false
       responses:
         "200":
           description: as asked for
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Page_ServicesController.LiveInstance_"
+                $ref: "#/components/schemas/Page_LiveInstance_"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -2902,6 +3057,29 @@ components:
       enum:
         - UP
         - SUSPECT
+    Lease:
+      required:
+        - id
+        - address
+        - renewSeconds
+      type: object
+      properties:
+        id:
+          type: string
+          description: "of the instance, with which it leaves"
+          format: uuid
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$"
+        address:
+          type: string
+          description: at which it is called
+        renewSeconds:
+          type: integer
+          format: int64
+      description: "A place in the registry, for as long as it is renewed."
+      examples:
+        - id: 019b2f40-5c3b-7f6e-a1b2-c3d4e5f60719
+          address: 127.0.0.1
+          renewSeconds: 5
     Logger:
       type: object
       required:
@@ -3389,6 +3567,23 @@ components:
               version: 1
               correlationId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
           nextCursor: null
+    Page_LiveInstance_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          description: may be empty
+          items:
+            $ref: "#/components/schemas/ServicesController.LiveInstance"
+        nextCursor:
+          type:
+            - string
+            - "null"
+          description: "asks for the page after this one; null on the last page, and then still part of the answer"
+      description: "One page of a list, newest first where the operation does not say otherwise."
     Page_Notes.Note_:
       required:
         - items
@@ -3537,6 +3732,7 @@ components:
               until: null
               refunds: []
               disputes: []
+              captureReference: sim_019b2f510a3f7c55
           nextCursor: null
     Page_Price_:
       required:
@@ -3603,34 +3799,6 @@ components:
               kind: Person
               shown:
                 - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
-          nextCursor: null
-    Page_ServicesController.LiveInstance_:
-      required:
-        - items
-        - nextCursor
-      type: object
-      properties:
-        items:
-          type: array
-          description: may be empty
-          items:
-            $ref: "#/components/schemas/ServicesController.LiveInstance"
-        nextCursor:
-          type:
-            - string
-            - "null"
-          description: "asks for the page after this one; null on the last page, and then still part of the answer"
-      description: "One page of a list, newest first where the operation does not say otherwise."
-      examples:
-        - items:
-            - name: order-service
-              id: 019b2f40-5c3b-7f6e-a1b2-c3d4e5f60718
-              address: 127.0.0.1
-              port: 8080
-              version: 0.1.0
-              startedAt: "2026-01-31T11:42:10.004Z"
-              lastSeen: "2026-01-31T12:00:01.118Z"
-              state: UP
           nextCursor: null
     Page_UserView_:
       required:
@@ -3751,6 +3919,7 @@ components:
         - until
         - refunds
         - disputes
+        - captureReference
       type: object
       properties:
         id:
@@ -3809,6 +3978,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Dispute"
+        captureReference:
+          type:
+            - string
+            - "null"
+          description: "what the provider calls the payment itself, also after a refund; null without one"
       description: A payment as people read it.
       examples:
         - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
@@ -3827,6 +4001,7 @@ components:
           until: null
           refunds: []
           disputes: []
+          captureReference: sim_019b2f510a3f7c55
     Price:
       required:
         - sku
@@ -4033,6 +4208,69 @@ components:
         - SUCCEEDED
         - FAILED
         - REPLACED
+    Registration:
+      required:
+        - port
+      type: object
+      properties:
+        port:
+          maximum: 65535
+          minimum: 1
+          type: integer
+          format: int32
+        version:
+          pattern: "^(?:[!-~]{1,64})$"
+          type: string
+        ready:
+          type: boolean
+          description: whether it wants to be called; true if left out
+        renewSeconds:
+          maximum: 20
+          minimum: 1
+          type: integer
+          description: until it sends this again; 5 if left out
+          format: int32
+        publishes:
+          maxItems: 100
+          type: array
+          items:
+            pattern: "^[a-z0-9.-]{1,100}$"
+            type: string
+        consumes:
+          maxItems: 100
+          type: array
+          items:
+            pattern: "^[a-z0-9.-]{1,100}$"
+            type: string
+        answers:
+          maxItems: 100
+          type: array
+          items:
+            pattern: "^[a-z0-9.-]{1,100}$"
+            type: string
+        openapi:
+          pattern: "^(?:(/|https?://)[!-~]{1,200})$"
+          type: string
+          description: "a URL, or a path at any edge"
+        asyncapi:
+          pattern: "^(?:(/|https?://)[!-~]{1,200})$"
+          type: string
+          description: "a URL, or a path at any edge"
+      description: What an instance tells of itself. It is called at the address from which it has sent this.
+      additionalProperties: false
+      examples:
+        - port: 8084
+          version: 1.0.0
+          ready: true
+          renewSeconds: 5
+          publishes:
+            - stock.reserved.v1
+          consumes:
+            - order.placed.v2
+          answers:
+            - stock.count.v1
+          openapi: /stock/openapi
+          asyncapi: /stock/asyncapi
     SchemaController.EventSchema:
       required:
         - name
@@ -4101,6 +4339,13 @@ components:
         - startedAt
         - lastSeen
         - state
+        - ready
+        - foreign
+        - routes
+        - publishes
+        - consumes
+        - answers
+        - documents
       type: object
       properties:
         name:
@@ -4124,7 +4369,34 @@ components:
           format: date-time
         state:
           $ref: "#/components/schemas/Instance.State"
-      description: As the caller sees it.
+        ready:
+          type: boolean
+          description: whether it wants to be called
+        foreign:
+          type: boolean
+          description: "whether it was registered by HTTP or found in Kubernetes, and is no edge"
+        routes:
+          type: array
+          items:
+            type: string
+        publishes:
+          type: array
+          items:
+            type: string
+        consumes:
+          type: array
+          items:
+            type: string
+        answers:
+          type: array
+          items:
+            type: string
+        documents:
+          type: object
+          additionalProperties:
+            type: string
+          description: "links to its `openapi` and `asyncapi`, where it has them"
+      description: An instance as callers see it.
       examples:
         - name: order-service
           id: 019b2f40-5c3b-7f6e-a1b2-c3d4e5f60718
@@ -4134,6 +4406,18 @@ components:
           startedAt: "2026-01-31T11:42:10.004Z"
           lastSeen: "2026-01-31T12:00:01.118Z"
           state: UP
+          ready: true
+          foreign: false
+          routes:
+            - /orders
+            - "/orders/{id}"
+          publishes:
+            - order.placed.v2
+          consumes:
+            - payment.captured.v1
+          answers: []
+          documents:
+            openapi: /openapi
     SimulatedProviderController.SwitchesBody:
       type: object
       properties:
