@@ -11,6 +11,7 @@ import dev.warren.messaging.UnavailableException;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.websocket.CloseReason;
 import io.micronaut.websocket.WebSocketSession;
@@ -18,8 +19,10 @@ import io.micronaut.websocket.annotation.OnClose;
 import io.micronaut.websocket.annotation.OnMessage;
 import io.micronaut.websocket.annotation.OnOpen;
 import io.micronaut.websocket.annotation.ServerWebSocket;
+import io.netty.channel.Channel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +38,7 @@ import reactor.core.publisher.Mono;
 final class FeedSocket {
 
     private static final Logger log = LoggerFactory.getLogger(FeedSocket.class);
+    private static final int GOODBYE_SECONDS = 5;
     private static final String READER = "reader";
 
     /** Each is answered, whether the reader takes that or not. */
@@ -52,7 +56,9 @@ final class FeedSocket {
 
     @OnOpen
     public void open(WebSocketSession session, HttpRequest<?> request) {
-        var reader = new Reader(session, callers.of(request).orElseThrow());
+        Channel connection =
+                ((NettyHttpRequest<?>) request).getChannelHandlerContext().channel();
+        var reader = new Reader(session, connection, callers.of(request).orElseThrow());
         session.put(READER, reader);
         reader.follow(() -> new Wish(session.getRequestParameters().asMap(String.class, String.class)));
     }
@@ -70,12 +76,14 @@ final class FeedSocket {
     private final class Reader {
 
         private final WebSocketSession session;
+        private final Channel connection;
         private final Caller caller;
         private Disposable.Swap following = Disposables.swap();
         private @Nullable String reached;
         private int wishes;
 
-        Reader(WebSocketSession session, Caller caller) {
+        Reader(WebSocketSession session, Channel connection, Caller caller) {
+            this.connection = connection;
             this.session = session;
             this.caller = caller;
         }
@@ -101,7 +109,7 @@ final class FeedSocket {
                         .thenAccept(blocks -> turn.update(blocks.map(Frame::of)
                                 .startWith(Mono.just(List.of(new Frame(null, "selected", null))))
                                 .concatMap(frames -> Mono.fromFuture(send(frames, turn)), 0)
-                                .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))));
+                                .subscribe(null, this::broken, () -> end(CloseReason.GOING_AWAY))));
             } catch (ProblemException e) {
                 refuse(e.problem().code(), e.problem().detail());
             } catch (UnavailableException e) {
@@ -124,12 +132,18 @@ final class FeedSocket {
                     .put("detail", detail)
                     .toString();
             send(List.of(new Frame(null, "refused", why)), following);
-            session.close(CloseReason.POLICY_VIOLATION);
+            end(CloseReason.POLICY_VIOLATION);
+        }
+
+        /** The session would wait for ever for a reader that takes nothing, not even this. */
+        private void end(CloseReason why) {
+            session.close(why);
+            connection.eventLoop().schedule(() -> connection.close(), GOODBYE_SECONDS, TimeUnit.SECONDS);
         }
 
         private void broken(Throwable why) {
             log.debug("a reader of the feed is let go: {}", why.getMessage());
-            session.close(CloseReason.GOING_AWAY);
+            end(CloseReason.GOING_AWAY);
         }
     }
 }
