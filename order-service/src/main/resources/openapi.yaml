@@ -1918,7 +1918,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Page_LiveInstance_"
+                $ref: "#/components/schemas/Page_ServicesController.LiveInstance_"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1962,7 +1962,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Page_LiveInstance_"
+                $ref: "#/components/schemas/Page_ServicesController.LiveInstance_"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -3567,23 +3567,6 @@ components:
               version: 1
               correlationId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
           nextCursor: null
-    Page_LiveInstance_:
-      required:
-        - items
-        - nextCursor
-      type: object
-      properties:
-        items:
-          type: array
-          description: may be empty
-          items:
-            $ref: "#/components/schemas/ServicesController.LiveInstance"
-        nextCursor:
-          type:
-            - string
-            - "null"
-          description: "asks for the page after this one; null on the last page, and then still part of the answer"
-      description: "One page of a list, newest first where the operation does not say otherwise."
     Page_Notes.Note_:
       required:
         - items
@@ -3799,6 +3782,46 @@ components:
               kind: Person
               shown:
                 - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+          nextCursor: null
+    Page_ServicesController.LiveInstance_:
+      required:
+        - items
+        - nextCursor
+      type: object
+      properties:
+        items:
+          type: array
+          description: may be empty
+          items:
+            $ref: "#/components/schemas/ServicesController.LiveInstance"
+        nextCursor:
+          type:
+            - string
+            - "null"
+          description: "asks for the page after this one; null on the last page, and then still part of the answer"
+      description: "One page of a list, newest first where the operation does not say otherwise."
+      examples:
+        - items:
+            - name: order-service
+              id: 019b2f40-5c3b-7f6e-a1b2-c3d4e5f60718
+              address: 127.0.0.1
+              port: 8080
+              version: 0.1.0
+              startedAt: "2026-01-31T11:42:10.004Z"
+              lastSeen: "2026-01-31T12:00:01.118Z"
+              state: UP
+              ready: true
+              foreign: false
+              routes:
+                - /orders
+                - "/orders/{id}"
+              publishes:
+                - order.placed.v2
+              consumes:
+                - payment.captured.v1
+              answers: []
+              documents:
+                openapi: /openapi
           nextCursor: null
     Page_UserView_:
       required:

@@ -39,7 +39,7 @@ class SettingsTest {
                 "MESSAGING_PREFETCH         | 1_000      | messaging.prefetch must be a whole number, in digits only, 1..65535, but was \"1_000\"",
                 "MESSAGING_MIGRATIONS_ONLY  | 'true '    | messaging.migrations.only must be true or false but was \"true \"",
                 "MICRONAUT_SECURITY_ENABLED | 'true '    | micronaut.security.enabled must be true or false but was \"true \"",
-                "WARREN_GATEWAY_BALANCING_STRATEGY | best | warren.gateway.balancing.strategy must be round-robin or random but was \"best\"",
+                "WARREN_GATEWAY_BALANCING_STRATEGY | best | warren.gateway.balancing.strategy must be round-robin or random or least-busy or same-caller but was \"best\"",
                 "MESSAGING_MANAGEMENT_URI   | http://a:15672,http://me:word@b c | messaging.management-uri must be URLs with commas between them but was \"http://…@b c\"",
                 "EDGE_LOG_FORMAT            | xml        | edge.log.format must be text or json but was \"xml\"",
                 "RABBITMQ_PORT              | amqp       | rabbitmq.port must be of type int but was \"amqp\"",

@@ -5,17 +5,22 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Profile;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.security.annotation.Secured;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** Answers who is alive. Never blocks: what is known is in memory. */
 @Controller("/services")
 @Secured(Roles.OPERATOR)
-final class ServicesController {
+public final class ServicesController {
 
     private final LiveInstances instances;
 
@@ -46,5 +51,51 @@ final class ServicesController {
 
     private List<LiveInstance> those(Predicate<Instance> wanted) {
         return instances.all().stream().filter(wanted).map(LiveInstance::of).toList();
+    }
+
+    /**
+     * An instance as callers see it.
+     *
+     * @param ready whether it wants to be called
+     * @param foreign whether it was registered by HTTP or found in Kubernetes, and is no edge
+     * @param documents links to its {@code openapi} and {@code asyncapi}, where it has them
+     */
+    @Introspected
+    public record LiveInstance(
+            String name,
+            UUID id,
+            String address,
+            int port,
+            String version,
+            Instant startedAt,
+            Instant lastSeen,
+            Instance.State state,
+            boolean ready,
+            boolean foreign,
+            List<String> routes,
+            List<String> publishes,
+            List<String> consumes,
+            List<String> answers,
+            Map<String, String> documents) {
+
+        public static LiveInstance of(Instance it) {
+            Profile told = it.profile();
+            return new LiveInstance(
+                    it.service(),
+                    it.id(),
+                    it.address(),
+                    it.port(),
+                    it.version(),
+                    it.startedAt(),
+                    it.lastSeen(),
+                    it.state(),
+                    told.ready(),
+                    told.foreign(),
+                    it.routes(),
+                    told.publishes(),
+                    told.consumes(),
+                    told.answers(),
+                    told.documents());
+        }
     }
 }

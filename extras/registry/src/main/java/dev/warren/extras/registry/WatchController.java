@@ -4,7 +4,7 @@ import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
-import dev.warren.edge.services.LiveInstance;
+import dev.warren.edge.services.ServicesController.LiveInstance;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.http.HttpResponse;

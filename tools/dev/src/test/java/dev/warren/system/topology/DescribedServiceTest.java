@@ -91,7 +91,7 @@ class DescribedServiceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name: stock, noun: item, run: ./stock, hear: a.b.v1       | may say name, noun, consumes, publishes, database, run but says hear
+            name: stock, noun: item, run: ./stock, hear: a.b.v1       | may say name, noun, consumes, publishes, answers, database, run but says hear
             name: Stock, noun: item, run: ./stock                     | must give name such as points-service but gives Stock
             name: stock, run: ./stock                                 | must give noun such as points but gives null
             name: stock, noun: item, run: ./stock, consumes: confirmed   | must give an event such as order.confirmed.v1 but gives confirmed

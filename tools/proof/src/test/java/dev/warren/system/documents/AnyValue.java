@@ -30,6 +30,7 @@ final class AnyValue {
             "TEA",
             "0.19",
             "250ms",
+            "https://example.org",
             "\"3\"",
             "AZrcOQ5xcAC0mR2VtUyXrw",
             "4bf92f3577b34da6a3ce929d0e0e4736");
