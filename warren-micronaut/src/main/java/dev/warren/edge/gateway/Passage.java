@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class Passage {
     private final Set<UUID> tried = new HashSet<>();
     private final CompletableFuture<MutableHttpResponse<?>> answer = new CompletableFuture<>();
     private int tries;
-    private String way = "";
+    private Map<String, String> added = Map.of();
     private boolean sent;
 
     /** Unless something else ends it. */
@@ -85,12 +86,8 @@ final class Passage {
                 .anyMatch(it -> isLeft(it) && !it.id().equals(instance.id()));
         Duration left = deadline.left();
         Duration patience = Retrying.patience(repeatable, other, tries, settings.tryTimeout(), left);
-        way = "service=%s; instance=%s; by=%s; tries=%s"
-                .formatted(
-                        URLEncoder.encode(target.service(), StandardCharsets.UTF_8), instance.id(), target.by(), tries);
-        Tunnel.of(request)
-                .ifPresent(it ->
-                        it.tell(Map.of(WAY, way, RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request))));
+        added = added(instance);
+        Tunnel.of(request).ifPresent(it -> it.tell(added));
         var call = calls.send(request, instance, target, left, patience);
         instances.calling(instance, call);
         call.handle((response, thrown) -> {
@@ -102,6 +99,19 @@ final class Passage {
                     fail(Outcome.ABORTED, bug);
                     return null;
                 });
+    }
+
+    /** The headers that this edge sets on an answer. */
+    private Map<String, String> added(Instance from) {
+        var headers = new HashMap<String, String>();
+        String service = URLEncoder.encode(target.service(), StandardCharsets.UTF_8);
+        headers.put(WAY, "service=%s; instance=%s; by=%s; tries=%s".formatted(service, from.id(), target.by(), tries));
+        headers.put(RequestContext.REQUEST_ID_HEADER, RequestContext.idOf(request));
+        if (from.profile().foreign() && target.rule() == Rule.NONE) {
+            // A script of its own would run in the origin of the live page, which holds an operator's token.
+            headers.put("Content-Security-Policy", "sandbox; default-src 'none'; frame-ancestors 'none'");
+        }
+        return headers;
     }
 
     private void heard(Instance from, Duration patience, ByteBodyHttpResponse<?> response, Throwable thrown) {
@@ -142,7 +152,9 @@ final class Passage {
 
     private void succeed(ByteBodyHttpResponse<?> response) {
         outcome = Outcome.ANSWERED;
-        answer.complete(Answers.of(request, response).header(WAY, way));
+        var passed = Answers.of(request, response);
+        added.forEach(passed.getHeaders()::set);
+        answer.complete(passed);
     }
 
     private void fail(Outcome how, Throwable thrown) {

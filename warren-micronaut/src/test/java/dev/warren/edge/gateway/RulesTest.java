@@ -248,7 +248,7 @@ class RulesTest {
     }
 
     @Test
-    void a_foreign_instance_gets_no_token_that_was_meant_for_an_edge() {
+    void a_foreign_instance_runs_no_script_and_gets_no_token_that_was_meant_for_an_edge() {
         Owner storage = storage();
         Instance it = announced.all().removeFirst();
         announced
@@ -264,7 +264,8 @@ class RulesTest {
                         it.lastSeen(),
                         it.state(),
                         new Profile(true, true, List.of(), List.of(), List.of(), Map.of())));
-        caller.get("/chat", "Authorization", "Bearer a");
+        assertThat(caller.get("/chat", "Authorization", "Bearer a").header("Content-Security-Policy"))
+                .startsWith("sandbox");
         caller.get("/services/storage/health", "Authorization", "Bearer b");
         assertThat(storage.asked()).map(asked -> asked.header("Authorization")).containsExactly("Bearer a", null);
     }

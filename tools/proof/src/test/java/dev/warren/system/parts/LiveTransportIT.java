@@ -8,6 +8,7 @@ import dev.warren.system.load.Customers;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
@@ -95,5 +96,14 @@ class LiveTransportIT {
         assertThatThrownBy(() -> Transport.socket(page, system.service(edge).port(), "", new Transport.Reader()))
                 .rootCause()
                 .hasMessageContaining("403");
+    }
+
+    @Test
+    void who_asks_for_the_socket_by_plain_http_is_told_so() throws IOException {
+        assertThat(system.edge("order-service")
+                        .get("/events/socket")
+                        .expect(400)
+                        .toString())
+                .contains("this is a WebSocket");
     }
 }

@@ -1,0 +1,34 @@
+package dev.warren.extras.websocket;
+
+import dev.warren.edge.feed.Feed;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.ProblemException;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.order.Ordered;
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.annotation.RequestFilter;
+import io.micronaut.http.annotation.ServerFilter;
+import io.micronaut.http.filter.ServerFilterPhase;
+
+/** Tells whoever asks for the socket by plain HTTP, as a proxy does that drops {@code Upgrade}. */
+@ServerFilter("/events/socket")
+@Requires(beans = Feed.class)
+final class UpgradeRequired implements Ordered {
+
+    @RequestFilter
+    void check(HttpRequest<?> request) {
+        if (!request.getHeaders().contains(HttpHeaders.UPGRADE)) {
+            throw new ProblemException(
+                    HttpStatus.BAD_REQUEST,
+                    Codes.MALFORMED_REQUEST,
+                    "this is a WebSocket: connect by ws://, through proxies that pass Upgrade on, or GET /events instead");
+        }
+    }
+
+    @Override
+    public int getOrder() {
+        return ServerFilterPhase.SECURITY.after();
+    }
+}
