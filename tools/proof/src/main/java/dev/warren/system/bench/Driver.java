@@ -135,7 +135,10 @@ final class Driver {
         private final CompletableFuture<Long> placed = new CompletableFuture<>();
 
         private final List<Placed.Order> accepted = new ArrayList<>();
+
+        /** Taken in turn: the server closes one that is not used for minutes. */
         private final Deque<OrderConnection> idle = new ArrayDeque<>();
+
         private int waiting;
         private int next;
         private long start;
@@ -173,7 +176,7 @@ final class Driver {
                                             new HttpClientCodec(),
                                             new HttpObjectAggregator(LARGEST_ANSWER),
                                             connection);
-                            idle.push(connection);
+                            idle.add(connection);
                         }
                     });
             for (int n = 0; n < connections; n++) {
@@ -225,7 +228,7 @@ final class Driver {
             if (accepted.size() == stint.orders()) {
                 placed.complete(now());
             }
-            idle.push(connection);
+            idle.add(connection);
             placeWaiting();
         }
 

@@ -89,6 +89,19 @@ class DriverTest {
     }
 
     @Test
+    void no_connection_is_left_unused_although_one_would_do() throws Exception {
+        Set<Integer> ports = ConcurrentHashMap.newKeySet();
+        var driver = driver(10, exchange -> {
+            ports.add(exchange.getRemoteAddress().getPort());
+            accept(exchange);
+        });
+
+        driver.place(Stint.open(10, Duration.ofSeconds(1)), progress -> {});
+
+        assertThat(ports).hasSize(10);
+    }
+
+    @Test
     void a_connection_that_breaks_ends_it() throws Exception {
         var driver = driver(1, HttpExchange::close);
 
