@@ -73,9 +73,12 @@ class TroubleIT {
         assertThat(refused.retryAfter().orElseThrow())
                 .as("Retry-After, in seconds")
                 .isBetween(1L, 60L);
-        assertThat(system.service("order-service").isReady())
-                .as("ready without a database")
-                .isFalse();
+        // A read may have refused the order; at rest the writing thread looks only every four seconds.
+        assertThat(Await.until(
+                        Duration.ofSeconds(15),
+                        () -> !system.service("order-service").isReady()))
+                .as("not ready without a database")
+                .isTrue();
         assertThat(told("consuming")).startsWith("paused: the database is away");
         assertThat(system.service("order-service").metric("warren_database_available\\{.*"))
                 .isZero();

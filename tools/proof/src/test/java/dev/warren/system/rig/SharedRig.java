@@ -5,6 +5,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Gives tests the rig that they share: it starts with the first class that asks for it and ends after the last test. It is full of what
@@ -12,7 +13,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * such as parked messages, is for the last ones, which say so by {@link org.junit.jupiter.api.Order}. Classes that are marked with
  * {@link BesideTheSharedRig} share a second one.
  */
-public final class SharedRig implements ParameterResolver {
+public final class SharedRig implements ParameterResolver, TestWatcher {
+
+    /** For the class that must know every order that there is. */
+    public static final int FIRST = 0;
 
     /** For the class that ends every service as it should be: what they have loaded is written down then, and later starts are cheaper. */
     public static final int EARLY = 1;
@@ -36,6 +40,20 @@ public final class SharedRig implements ParameterResolver {
 
     @Override
     public Rig resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return of(context);
+    }
+
+    /** A test that fails has not mended what it hurt, and all after it would fail, too. */
+    @Override
+    public void testFailed(ExtensionContext context, Throwable cause) {
+        Rig rig = of(context);
+        rig.broker().start();
+        rig.database().start();
+        rig.services().stream().filter(it -> !it.isAlive()).forEach(ServiceProcess::launch);
+        rig.awaitReady();
+    }
+
+    private static Rig of(ExtensionContext context) {
         boolean second = context.getRequiredTestClass().isAnnotationPresent(BesideTheSharedRig.class);
         return context.getRoot()
                 .getStore(Namespace.create(SharedRig.class))
