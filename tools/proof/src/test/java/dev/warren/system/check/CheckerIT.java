@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.check.collect.Collector;
 import dev.warren.system.check.collect.Interference;
 import dev.warren.system.check.collect.LiveSystem;
@@ -15,7 +14,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.Site;
+import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,16 +25,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The evidence of a running system is whole, and what is broken in it, or in the system itself, is told. */
-@BesideTheSharedRig
+@ExtendWith(SharedRig.class)
+@Order(SharedRig.FIRST)
 class CheckerIT {
 
     private static final Duration REST = Duration.ofSeconds(90);
@@ -50,14 +51,14 @@ class CheckerIT {
     private static Evidence healthy;
 
     @BeforeAll
-    static void run_some_orders() throws IOException {
-        rig = Rig.at(Site.ofTest("checker")).start();
+    static void run_some_orders(Rig untouched) throws IOException {
+        rig = untouched;
         system = rig.live();
         var file = folder.resolve("history.jsonl");
         try (var history = ClientHistory.create(file)) {
             var client = new Client(rig.edge("order-service"), history);
-            UUID rich = register("Ada", "ada@example.com", "1000.00");
-            UUID poor = register("Paul", "paul@example.com", "10.00");
+            UUID rich = register("Ada", "ada.checked@example.com", "1000.00");
+            UUID poor = register("Paul", "paul.checked@example.com", "10.00");
             client.place(rich, "1.00", "pm_card_visa");
             rest();
             baseline = Usage.of(system);
@@ -75,11 +76,6 @@ class CheckerIT {
         rest();
         calls = ClientHistory.read(file);
         healthy = collect();
-    }
-
-    @AfterAll
-    static void stop() {
-        rig.close();
     }
 
     /** A client that writes down what it asks. */

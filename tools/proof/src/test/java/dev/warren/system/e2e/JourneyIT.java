@@ -70,7 +70,7 @@ class JourneyIT extends Journeys {
 
     /** With the least rights that each service has on the broker. */
     @Test
-    void a_user_is_known_with_the_orders_as_long_as_somebody_answers() throws Exception {
+    void a_user_is_known_with_the_orders_until_the_one_who_answers_is_gone_from_every_edge() throws Exception {
         var orders = rig.edge("order-service");
         String user = new Load(orders, rig.edge("user-service")).registerUsers().getFirst();
         await().untilAsserted(() -> {
@@ -79,18 +79,12 @@ class JourneyIT extends Journeys {
             assertThat(known.at("/user/id").asText()).isEqualTo(user);
         });
         orders.get("/users/019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071/orders").expect(404);
-        rig.service("user-service").stop();
+        var gone = rig.service("user-service");
+        gone.stop();
         var unknown = orders.get("/users/" + user + "/orders").expect(200);
         assertThat(unknown.get("degraded").asBoolean()).isTrue();
         assertThat(unknown.get("user").isNull()).isTrue();
-        rig.service("user-service").launch();
-        rig.awaitReady();
-    }
 
-    @Test
-    void an_instance_that_goes_is_gone_from_every_edge() throws Exception {
-        var gone = rig.service("notification-service");
-        gone.stop();
         for (ServiceProcess other : rig.services()) {
             assertThat(other == gone
                             || Await.until(

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A service and a caller in Node.js, copied out of the manual. */
 @BesideTheSharedRig
 @ExtendWith(SharedRig.class)
+@Order(SharedRig.NEAR_THE_END)
 class NodeServiceIT {
 
     private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));
