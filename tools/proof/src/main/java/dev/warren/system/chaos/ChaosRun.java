@@ -1,7 +1,6 @@
 package dev.warren.system.chaos;
 
 import dev.warren.local.stripe.StripeBooks;
-import dev.warren.system.chaos.Faults.Fault;
 import dev.warren.system.chaos.Outcome.Done;
 import dev.warren.system.chaos.Outcome.Sampler;
 import dev.warren.system.chaos.Schedule.Plan;

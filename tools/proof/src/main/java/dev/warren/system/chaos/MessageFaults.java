@@ -1,13 +1,11 @@
 package dev.warren.system.chaos;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
-import dev.warren.system.chaos.Faults.Fault;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Replay;
@@ -16,20 +14,15 @@ import dev.warren.system.replay.Target;
 import dev.warren.system.replay.Told;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.topology.SystemTopology;
-import dev.warren.system.tour.Damage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /** What can happen to messages. The administrator does it, who may write to every queue. */
 record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random random) {
@@ -160,77 +153,5 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
                 .filter(participant -> participant.name().equals(service))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** What can be wrong with a message. */
-    enum Poison {
-        MALFORMED_JSON {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(properties(heard(hearer, random), id(random), random), bytes("{\"orderId\": "));
-            }
-        },
-        AGAINST_SCHEMA {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(properties(heard(hearer, random), id(random), random), bytes("{\"orderId\": 7}"));
-            }
-        },
-        UNKNOWN_TYPE {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(properties("order.forgotten.v1", id(random), random), bytes("{}"));
-            }
-        },
-        UNKNOWN_VERSION {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(
-                        properties(heard(hearer, random).replace(".v1", ".v9"), id(random), random), bytes("{}"));
-            }
-        },
-        MISSING_HEADERS {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(new BasicProperties(), bytes("{}"));
-            }
-        },
-        FORGED_HEADERS {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                var honest = properties(heard(hearer, random), id(random), random);
-                return new Bad(honest.builder().messageId(id(random)).build(), bytes("{}"));
-            }
-        },
-        HUGE_BODY {
-            @Override
-            Bad brew(Participant hearer, RandomGenerator random) {
-                return new Bad(
-                        properties(heard(hearer, random), id(random), random), bytes("{\"" + "a".repeat(1 << 20)));
-            }
-        };
-
-        /** A message as it is published. */
-        record Bad(BasicProperties properties, byte[] body) {}
-
-        /** One such message that is right in everything else. */
-        abstract Bad brew(Participant hearer, RandomGenerator random);
-
-        private static String heard(Participant hearer, RandomGenerator random) {
-            List<String> types = new ArrayList<>(new TreeSet<>(hearer.hears()));
-            return types.get(random.nextInt(types.size()));
-        }
-
-        private static BasicProperties properties(String type, String id, RandomGenerator random) {
-            return Damage.properties("/chaos", type, id, id(random));
-        }
-
-        private static String id(RandomGenerator random) {
-            return new UUID(random.nextLong(), random.nextLong()).toString();
-        }
-
-        private static byte[] bytes(String text) {
-            return text.getBytes(StandardCharsets.UTF_8);
-        }
     }
 }
