@@ -1,5 +1,6 @@
 package dev.warren.orders.support;
 
+import dev.warren.orders.saga.OrderStatus;
 import org.jspecify.annotations.Nullable;
 
 /** What an order can wait for, and how that ends if nobody does anything. */
@@ -21,5 +22,14 @@ public enum Wait {
     Wait(@Nullable String service, String end) {
         this.service = service;
         this.end = end;
+    }
+
+    /** Of an open order that neither customer nor bank delays. */
+    static Wait of(OrderStatus status) {
+        return switch (status) {
+            case PLACED -> CREDIT;
+            case CREDIT_RESERVED -> PAYMENT;
+            case CONFIRMED, CANCELLED -> throw new IllegalArgumentException(status + " is not open");
+        };
     }
 }

@@ -2,6 +2,7 @@ package dev.warren.orders.support;
 
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.database.Sql;
+import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.storage.Orders.Condition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +16,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,8 +28,11 @@ import org.slf4j.LoggerFactory;
 public final class WaitingOrders {
     private static final Logger log = LoggerFactory.getLogger(WaitingOrders.class);
     private static final String WAIT = """
-            case when status = 'PLACED' then 'CREDIT' when deadline is not null then coalesce(upper(delayed_by), 'PAYMENT')
-                 when outstanding = 'REFUND' then 'REFUND' else 'RELEASE' end""";
+            case when deadline is not null then coalesce(upper(delayed_by), case status %s end)
+                 when outstanding = 'REFUND' then 'REFUND' else 'RELEASE' end""".formatted(Stream.of(OrderStatus.values())
+            .filter(OrderStatus::isOpen)
+            .map(it -> "when '%s' then '%s'".formatted(it, Wait.of(it)))
+            .collect(Collectors.joining(" ")));
     private static final String LONG =
             "(deadline is not null and placed_at < ? or outstanding <> 'NOTHING' and updated_at < ?)";
     private static final String GROUPS = """

@@ -19,19 +19,25 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
+import dev.warren.system.topology.DescribedService;
+import dev.warren.system.topology.SystemTopology;
 import java.text.DecimalFormat;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.text.SimpleDateFormat;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 
 /** The arrows between the modules: services → warren-micronaut → messaging → warren-messaging, services → events-schema, tools → everything. Between packages, too, they never go in a circle. */
 @AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    private static final String[] SERVICES = {
-        "dev.warren.users..", "dev.warren.orders..", "dev.warren.payments..", "dev.warren.notifications.."
-    };
+    /** A service's package is named as its database is. */
+    private static final List<String> PACKAGES =
+            SystemTopology.SERVICES.stream().map(DescribedService::database).toList();
+
+    private static final String[] SERVICES =
+            PACKAGES.stream().map("dev.warren.%s.."::formatted).toArray(String[]::new);
 
     /** Of the engine only {@link EventContract} knows what it has to tell it. */
     @ArchTest
@@ -79,7 +85,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule services_never_import_each_other = slices().matching(
-                    "dev.warren.(users|orders|payments|notifications)..")
+                    "dev.warren.(" + String.join("|", PACKAGES) + ")..")
             .should()
             .notDependOnEachOther();
 

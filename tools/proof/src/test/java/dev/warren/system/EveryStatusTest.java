@@ -2,11 +2,14 @@ package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.events.CancellationReason;
+import dev.warren.events.Catalogue;
 import dev.warren.orders.saga.OrderStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +26,26 @@ class EveryStatusTest {
         assertThat(Files.readString(Path.of("../..", file)))
                 .contains(Arrays.stream(OrderStatus.values())
                         .map(OrderStatus::name)
+                        .toList());
+    }
+
+    @Test
+    void the_checker_knows_every_deadline() {
+        assertThat(Path.of("../dev/src/main/java/dev/warren/system/check/Deadlines.java"))
+                .content()
+                .contains(Arrays.stream(CancellationReason.values())
+                        .map(Enum::name)
+                        .filter(it -> it.endsWith("_TIMEOUT"))
+                        .toList());
+    }
+
+    @Test
+    void the_map_of_the_page_has_a_place_for_every_event_of_order_service() {
+        assertThat(Path.of("../../order-service/src/main/resources/page/journey.js"))
+                .content()
+                .contains(Catalogue.types().stream()
+                        .map(type -> type.name().replaceFirst("\\.v\\d+$", ""))
+                        .filter(it -> it.startsWith("order."))
                         .toList());
     }
 }
