@@ -84,6 +84,10 @@ public final class ServicePart {
     public static List<String> arguments(BuiltJar program, Path jar, boolean isFirst, List<String> more) {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
+        if (Runtime.version().feature() >= 25 && System.getProperty("os.name").equals("Linux")) {
+            // The C library keeps what the compilers have freed, a fifth of a service's memory.
+            arguments.add("-XX:TrimNativeHeapInterval=30000");
+        }
         arguments.addAll(StartupArchive.flags(program, isFirst));
         arguments.addAll(more);
         arguments.addAll(List.of("-jar", jar.toString()));
