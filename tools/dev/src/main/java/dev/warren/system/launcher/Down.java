@@ -32,7 +32,7 @@ public final class Down implements Callable<Integer> {
     private final Home home = Home.here();
     private final Parts parts = Parts.of(home, System.getenv());
     private final StateFile file = StateFile.of(home);
-    private final Steps steps = new Steps(System.out);
+    private final Steps steps = new Steps();
 
     @Override
     public Integer call() throws IOException {

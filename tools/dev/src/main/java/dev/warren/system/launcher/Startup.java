@@ -5,6 +5,8 @@ import dev.warren.system.launcher.BrokerSearch.TakenBroker;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** One run of {@code up}: starts the parts that do not run, in the order in which they need each other. */
 final class Startup {
@@ -40,9 +42,11 @@ final class Startup {
                 .forEach(service -> needed.put(service.port(), service.label()));
         PortHolder.requireFree(needed);
 
+        // Beside the broker, whose start keeps one processor busy.
+        var database = CompletableFuture.supplyAsync(this::ensureDatabase, Thread::startVirtualThread);
         steps.step("broker", this::broker);
         steps.step("definitions", () -> definitions(forgetful));
-        steps.step("database", this::database);
+        steps.step("database", () -> database(database));
         if (mailIsMissing) {
             steps.step("mail sink", this::mailSink);
         }
@@ -89,14 +93,19 @@ final class Startup {
         return imported;
     }
 
-    private String database() {
-        reached(state.with(parts.database()
-                .ensure(
-                        state.all().stream()
-                                .filter(service -> service.described().hasDatabase())
-                                .toList(),
-                        known().startedDatabase(),
-                        undo)));
+    private State.Database ensureDatabase() {
+        var owners = before.all().stream()
+                .filter(service -> service.described().hasDatabase())
+                .toList();
+        return parts.database().ensure(owners, known().startedDatabase(), undo);
+    }
+
+    private String database(CompletableFuture<State.Database> starting) {
+        try {
+            reached(state.with(starting.join()));
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failed ? failed : e;
+        }
         return state.database().process() == null
                 ? "as WARREN_JDBC_URL_… say"
                 : "PostgreSQL, " + state.database().urls().get(Service.ORDER.label()) + " and so on";

@@ -1,8 +1,10 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.LocalException;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -11,9 +13,10 @@ import java.util.function.Supplier;
  * each other, so that nothing is started behind the back of an undo. Thread-safe.
  */
 final class Undo {
-    private final Deque<Runnable> lastFirst = new ArrayDeque<>();
+    private final Deque<Runnable> lastFirst = new ConcurrentLinkedDeque<>();
     private final Runnable afterwards;
-    private boolean over;
+    private final ReadWriteLock turns = new ReentrantReadWriteLock();
+    private volatile boolean over;
 
     private Undo(Runnable afterwards) {
         this.afterwards = afterwards;
@@ -31,13 +34,18 @@ final class Undo {
     }
 
     /** Starts something and remembers how to stop it. A start that throws leaves nothing to be stopped. */
-    synchronized <T> T starting(Supplier<T> start, Consumer<T> stop) {
-        if (over) {
-            throw new LocalException("INTERRUPTED", "nothing more is started, what was started is stopped again");
+    <T> T starting(Supplier<T> start, Consumer<T> stop) {
+        turns.readLock().lock();
+        try {
+            if (over) {
+                throw new LocalException("INTERRUPTED", "nothing more is started, what was started is stopped again");
+            }
+            T started = start.get();
+            lastFirst.push(() -> stop.accept(started));
+            return started;
+        } finally {
+            turns.readLock().unlock();
         }
-        T started = start.get();
-        lastFirst.push(() -> stop.accept(started));
-        return started;
     }
 
     /** What was started stays. */
@@ -54,7 +62,10 @@ final class Undo {
         if (over) {
             return false;
         }
+        // Waits for the starts that are under way.
+        turns.writeLock().lock();
         over = true;
+        turns.writeLock().unlock();
         if (!lastFirst.isEmpty()) {
             System.err.println("stopping what this run has started …");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.Await;
 import dev.warren.local.Certificates;
 import dev.warren.system.launcher.WatchCommand.Lanes;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,7 @@ class ShownTest {
 
     private final Lanes plain = new Lanes(Service.ALL, Ansi.OFF, ZoneOffset.UTC);
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final Steps steps = new Steps(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+    private final Steps steps = new Steps(new PrintStream(bytes, true, StandardCharsets.UTF_8), false);
 
     @Test
     void an_event_tells_when_which_order_what_and_how_much_in_the_lane_and_colour_of_its_speaker() {
@@ -93,5 +95,18 @@ class ShownTest {
                 .contains("failing: no answer")
                 .doesNotContain("resend");
         assertThat(OrdersCommand.duringOutage(List.of("clock: 7 s ahead"))).isEmpty();
+    }
+
+    @Test
+    void in_a_terminal_the_seconds_of_a_long_step_are_counted_on_its_line() {
+        new Steps(new PrintStream(bytes, true, StandardCharsets.UTF_8), true).step("broker", () -> {
+            Await.until(
+                    Duration.ofSeconds(30),
+                    () -> bytes.toString(StandardCharsets.UTF_8).endsWith(" s"));
+            return "runs";
+        });
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8))
+                .matches("  broker +(\r  broker +\\d+ s)+\r  broker +runs \\(.+ s\\)\n");
     }
 }
