@@ -29,11 +29,18 @@ public record MailText(String subject, String plain, String html) {
     private record Templates(TextTemplate subject, TextTemplate plain, TextTemplate html) {
 
         static Templates of(Topic.Kind template) {
-            return new Templates(read(template + ".subject.txt"), read(template + ".txt"), read(template + ".html"));
+            String subject = TextTemplate.resource(template + ".subject.txt").strip();
+            String html = new TextTemplate(TextTemplate.resource("layout.html"))
+                    .fill(Map.of(
+                            "subject",
+                            escape(subject),
+                            "content",
+                            TextTemplate.resource(template + ".html").strip()));
+            return new Templates(checked(subject), checked(TextTemplate.resource(template + ".txt")), checked(html));
         }
 
-        private static TextTemplate read(String name) {
-            return TextTemplate.of(TextTemplate.resource(name).stripTrailing() + "\n", KNOWN);
+        private static TextTemplate checked(String text) {
+            return TextTemplate.of(text.stripTrailing() + "\n", KNOWN);
         }
     }
 
