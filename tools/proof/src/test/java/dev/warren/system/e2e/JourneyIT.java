@@ -16,13 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Orders travel the whole way, and go on when a part of the system is stopped. */
 @ExtendWith(SharedRig.class)
+@Order(SharedRig.EARLY)
 class JourneyIT extends Journeys {
 
     private static Rig rig;
@@ -80,7 +83,8 @@ class JourneyIT extends Journeys {
         });
         orders.get("/users/019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071/orders").expect(404);
         var gone = rig.service("user-service");
-        gone.stop();
+        Audit.of(rig, List.of());
+        Stops.inTime(gone);
         var unknown = orders.get("/users/" + user + "/orders").expect(200);
         assertThat(unknown.get("degraded").asBoolean()).isTrue();
         assertThat(unknown.get("user").isNull()).isTrue();
@@ -94,6 +98,10 @@ class JourneyIT extends Journeys {
         }
         gone.launch();
         rig.awaitReady();
+        Audit.of(rig, List.of());
+        assertThat(gone.metric("warren_messages_duplicate.*"))
+                .as("redelivered after a quiet stop")
+                .isZero();
     }
 
     @Test

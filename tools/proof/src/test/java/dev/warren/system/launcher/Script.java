@@ -1,7 +1,6 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Place;
-import dev.warren.system.Warren;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +21,8 @@ final class Script {
                 "-XX:TieredStopAtLevel=1",
                 "-Dwarren.home=" + project,
                 "-Dlogback.configurationFile=launcher-logback.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Warren.class.getName()));
+                "-jar",
+                Path.of("target/proof.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("WARREN_"));

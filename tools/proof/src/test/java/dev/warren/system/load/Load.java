@@ -27,11 +27,11 @@ public final class Load {
 
     private static final int USERS = 50;
 
-    /** Half of the shortest Retry-After, which keeps tests short; half a minute in all, longer than any restart takes. */
+    /** Half of the shortest Retry-After, which keeps tests short; two minutes in all, longer than any restart takes. */
     private final Retry retry = Retry.of(
             "order",
             RetryConfig.<Answer>custom()
-                    .maxAttempts(60)
+                    .maxAttempts(240)
                     .waitDuration(Duration.ofMillis(500))
                     .retryExceptions(IOException.class)
                     .retryOnResult(answer -> answer.status() > 500)
