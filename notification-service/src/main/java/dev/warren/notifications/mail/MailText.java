@@ -30,12 +30,11 @@ public record MailText(String subject, String plain, String html) {
 
         static Templates of(Topic.Kind template) {
             String subject = TextTemplate.resource(template + ".subject.txt").strip();
-            String html = new TextTemplate(TextTemplate.resource("layout.html"))
-                    .fill(Map.of(
-                            "subject",
-                            escape(subject),
-                            "content",
-                            TextTemplate.resource(template + ".html").strip()));
+            String content = TextTemplate.resource(template + ".html").strip();
+            // Not filled like a template: the layout has placeholders that only a mail can fill.
+            String html = TextTemplate.resource("layout.html")
+                    .replace("{subject}", escape(subject))
+                    .replace("{content}", content);
             return new Templates(checked(subject), checked(TextTemplate.resource(template + ".txt")), checked(html));
         }
 
