@@ -34,6 +34,20 @@ public final class ServicePart {
     private static final Duration STOP = Duration.ofSeconds(25);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+    /**
+     * A service has no hot spot: compiling its many paths with all that they call costs more than it gains, and again whenever the load changes.
+     * Containers are told the same by {@code deploy/docker/start}.
+     */
+    private static final List<String> COMPILING_LESS = List.of(
+            "-XX:MaxInlineLevel=5",
+            "-XX:FreqInlineSize=60",
+            "-XX:InlineSmallCode=700",
+            "-XX:CompileThresholdScaling=2");
+
+    /** The old generation is as large as what it holds, and a service at rest shrinks it; the young one keeps its third of the heap. */
+    private static final List<String> SHRINKING_HEAP = List.of(
+            "-Xms56m", "-Xmn42m", "-XX:-ShrinkHeapInSteps", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=20");
+
     private final Home home;
     private final DatabasePart databases;
 
@@ -84,9 +98,14 @@ public final class ServicePart {
     public static List<String> arguments(BuiltJar program, Path jar, boolean isFirst, List<String> more) {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
-        if (Runtime.version().feature() >= 25 && System.getProperty("os.name").equals("Linux")) {
-            // The C library keeps what the compilers have freed, a fifth of a service's memory.
-            arguments.add("-XX:TrimNativeHeapInterval=30000");
+        arguments.addAll(COMPILING_LESS);
+        // Older ones may collect all of the heap each time that it grows.
+        if (Runtime.version().feature() >= 25) {
+            arguments.addAll(SHRINKING_HEAP);
+            if (System.getProperty("os.name").equals("Linux")) {
+                // The C library keeps what the compilers have freed, a fifth of a service's memory.
+                arguments.add("-XX:TrimNativeHeapInterval=30000");
+            }
         }
         arguments.addAll(StartupArchive.flags(program, isFirst));
         arguments.addAll(more);
