@@ -64,6 +64,9 @@ class BenchIT {
                 .containsKeys("order-service", "broker", "database")
                 .hasSize(6);
         assertThat(rest.residentMebibytes()).isBetween(100L, 4_000L);
+        assertThat(rest.held().get("connections to the database")).isGreaterThanOrEqualTo(4);
+        assertThat(rest.held().get("MiB resident in the broker")).isPositive();
+        assertThat(rest.held().get("KiB in the outboxes")).isPositive();
     }
 
     @Test
