@@ -40,9 +40,14 @@ public final class MigratedDatabase extends HikariDataSource implements BeforeEa
 
     @Override
     public void beforeEach(ExtensionContext test) throws SQLException {
+        executeAsOwner(EMPTY);
+    }
+
+    /** For what the user may not do. */
+    public void executeAsOwner(String sql) throws SQLException {
         try (var owner = DriverManager.getConnection(database.jdbcUrl(), database.owner(), database.password());
-                var truncate = owner.createStatement()) {
-            truncate.execute(EMPTY);
+                var statement = owner.createStatement()) {
+            statement.execute(sql);
         }
     }
 

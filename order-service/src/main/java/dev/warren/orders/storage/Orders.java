@@ -46,7 +46,8 @@ public final class Orders {
             return Stream.of(
                             owner.map(it -> Condition.of("user_id = ?", it)),
                             user.map(it -> Condition.of("user_id = ?", it.value())),
-                            status.map(it -> Condition.of("status = ?", it)))
+                            // No parameter: one plan for all statuses would read every order in search of a rare one.
+                            status.map(it -> Condition.of("status = '%s'".formatted(it.name()))))
                     .flatMap(Optional::stream)
                     .reduce(Condition.ANY, Condition::and);
         }
