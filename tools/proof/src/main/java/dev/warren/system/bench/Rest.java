@@ -42,7 +42,7 @@ record Rest(Map<String, Double> cores, double transactionsPerSecond, long reside
         String connections = "vhosts/%s/connections"
                 .formatted(RabbitAdmin.encoded(subject.live().vhost()));
         var held = new LinkedHashMap<String, Long>();
-        held.put("MiB alive in their heaps", level.heap() >> 20);
+        held.put("MiB left by their last full GC", level.heap() >> 20);
         held.put("MiB resident in the broker", residentKibibytes(subject, "broker") >> 10);
         held.put("connections to the database", sum(subject, OTHER_SESSIONS));
         held.put("connections to the broker", (long)
