@@ -1,15 +1,10 @@
 package dev.warren.messaging.broker;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -118,59 +113,24 @@ public final class Listener implements AutoCloseable {
     private void consumeOn(Connection connection) throws IOException, InterruptedException {
         upkeep.verify(connection);
         Channel channel = Link.channel(connection);
-        var gone = new CompletableFuture<String>();
-        var drained = new CompletableFuture<String>();
-        var over = CompletableFuture.anyOf(stopped, gone);
         try {
             upkeep.restore(channel);
             String queue = upkeep.queue(name, channel);
-            channel.basicQos(prefetch);
-            // A tag of its own for every registration: a reused one can stall a quorum queue before RabbitMQ 3.11.23.
-            String tag = name + "-" + UUID.randomUUID();
-            var consumer = consumer(channel, gone, drained);
-            channel.basicConsume(queue, prefetch == 0, tag, false, false, upkeep.arguments(), consumer);
+            var subscription = new Subscription(channel, queue, prefetch, upkeep.arguments(), receiver);
             trouble = null;
             log.info("{} is consumed", name);
             upkeep.hears(channel, queue);
+            var over = CompletableFuture.anyOf(stopped, subscription.gone());
             while (!Waits.happens(over, upkeep.interval())) {
                 upkeep.restore(channel);
             }
-            if (gone.isDone()) {
-                throw new IOException(gone.join());
-            }
-            channel.basicCancel(tag);
-            // Deliveries that were on their way are dispatched before the answer to the cancellation.
-            Waits.happens(CompletableFuture.anyOf(drained, gone), STOP);
+            subscription.requireAlive();
+            Waits.happens(subscription.cancel(), STOP);
         } finally {
             if (!stopped.isDone()) {
                 channel.abort();
             }
         }
-    }
-
-    private DefaultConsumer consumer(
-            Channel channel, CompletableFuture<String> gone, CompletableFuture<String> drained) {
-        return new DefaultConsumer(channel) {
-            @Override
-            public void handleDelivery(String tag, Envelope envelope, BasicProperties properties, byte[] body) {
-                receiver.accept(new Delivery(channel, envelope, properties, body));
-            }
-
-            @Override
-            public void handleCancelOk(String tag) {
-                drained.complete("cancelled");
-            }
-
-            @Override
-            public void handleCancel(String tag) {
-                gone.complete("the broker has cancelled the consumer: the queue was deleted or moved");
-            }
-
-            @Override
-            public void handleShutdownSignal(String tag, ShutdownSignalException cause) {
-                gone.complete(BrokerTrouble.inWords(cause));
-            }
-        };
     }
 
     /** Takes no further delivery soon, and returns at once. */

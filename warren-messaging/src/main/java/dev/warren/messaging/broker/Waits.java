@@ -27,6 +27,11 @@ public final class Waits {
         });
     }
 
+    /** Blocks until the event has happened, however long that takes. */
+    public static void until(CompletableFuture<?> event) throws InterruptedException {
+        happens(event, Duration.ofMillis(Long.MAX_VALUE));
+    }
+
     /** Returns true as soon as the event has happened, false if it has not within the time. */
     public static boolean happens(CompletableFuture<?> event, Duration within) throws InterruptedException {
         try {

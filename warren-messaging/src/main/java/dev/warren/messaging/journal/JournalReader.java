@@ -128,9 +128,9 @@ public final class JournalReader implements AutoCloseable {
     }
 
     private void readOn(Connection connection) throws IOException, InterruptedException {
-        long end = Consumption.end(connection);
+        long end = Cursor.end(connection);
         Start.Request request = start.request(end, knowsIds ? 0 : REMEMBERED);
-        try (var journal = Consumption.open(connection, request.argument(), prefetch)) {
+        try (var journal = new Cursor(connection, request.argument(), prefetch)) {
             trouble = null;
             if (request.awaited() != null && !isFound(request.awaited(), end, journal)) {
                 receiver.gap();
@@ -155,7 +155,7 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Reads up to the entry that is awaited; false if it is not where it was. What there is comes, however long that takes. */
-    private boolean isFound(Mark awaited, long end, Consumption journal) throws IOException, InterruptedException {
+    private boolean isFound(Mark awaited, long end, Cursor journal) throws IOException, InterruptedException {
         long until = System.nanoTime() + AWAITED.toNanos();
         while (awaited.offset() <= end || System.nanoTime() < until) {
             Entry entry = journal.next(TICK);

@@ -1,0 +1,117 @@
+package dev.warren.messaging.journal;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Subscription;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.topology.Definitions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Moves through the journal entry by entry, on a channel of its own, and takes no more from the broker than so many ahead. For one thread. */
+final class Cursor implements AutoCloseable {
+
+    private static final String OFFSET = "x-stream-offset";
+
+    /** Longer than the broker takes to say what the last entry is. */
+    private static final Duration END_IS_TOLD = Duration.ofSeconds(2);
+
+    private static final int CHUNK = 500;
+    private static final Duration CHUNK_IS_READ = Duration.ofMillis(500);
+    private static final Duration BREAK = Duration.ofMillis(30);
+
+    private final Channel channel;
+    private final int prefetch;
+    private final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
+    private final Subscription subscription;
+    private long lastTag;
+    private int taken;
+
+    /** @param from as the broker takes it: an offset, a time, {@code first} or {@code last} */
+    Cursor(Connection connection, Object from, int prefetch) throws IOException {
+        this.channel = Link.channel(connection);
+        this.prefetch = prefetch;
+        try {
+            subscription = new Subscription(channel, Definitions.JOURNAL, prefetch, Map.of(OFFSET, from), arrived::add);
+        } catch (IOException | ShutdownSignalException e) {
+            channel.abort();
+            throw e;
+        }
+    }
+
+    /**
+     * The last offset there is, or -1 if there is none. Blocks for as long as entries follow upon each other, half a second at the most.
+     *
+     * @throws IOException if the broker has some and does not tell
+     */
+    static long end(Connection connection) throws IOException, InterruptedException {
+        // The broker begins with the whole chunk that holds the last entry.
+        try (var last = new Cursor(connection, "last", CHUNK)) {
+            long until = System.nanoTime() + CHUNK_IS_READ.toNanos();
+            Entry entry = last.next(END_IS_TOLD);
+            if (entry == null && last.channel.messageCount(Definitions.JOURNAL) > 0) {
+                throw new IOException("the broker has not told the last entry of the journal within "
+                        + END_IS_TOLD.toSeconds() + " s");
+            }
+            long end = -1;
+            while (entry != null) {
+                end = entry.offset();
+                entry = System.nanoTime() < until ? last.next(BREAK) : null;
+            }
+            return end;
+        }
+    }
+
+    /**
+     * Waits for the next entry; null if none comes in time. Whoever asks has finished with those before.
+     *
+     * @throws IOException if none can come any more
+     */
+    @Nullable
+    Entry next(Duration within) throws IOException, InterruptedException {
+        if (taken > 0 && (taken >= prefetch / 2 || arrived.isEmpty())) {
+            channel.basicAck(lastTag, true);
+            taken = 0;
+        }
+        Delivery next = arrived.poll(within.toMillis(), TimeUnit.MILLISECONDS);
+        if (next == null) {
+            subscription.requireAlive();
+            return null;
+        }
+        taken++;
+        lastTag = next.tag();
+        Object offset =
+                Objects.requireNonNull(next.properties().getHeaders().get(OFFSET), "a stream numbers its entries");
+        return new Entry(((Number) offset).longValue(), next.properties(), next.body());
+    }
+
+    /**
+     * Whether the place where this one began is behind the last entry of a journal that has some. Silence does not tell, as the broker may be
+     * slow. So a second consumer on the same channel asks for that last entry: the broker serves them in the order in which they came, and by
+     * the time the second one has its entry and its end, what the first one was to get has arrived.
+     */
+    boolean isBehindEnd() throws IOException, InterruptedException {
+        var given = new CompletableFuture<Delivery>();
+        var last = new Subscription(channel, Definitions.JOURNAL, 1, Map.of(OFFSET, "last"), given::complete);
+        Waits.until(CompletableFuture.anyOf(given, last.gone()));
+        last.requireAlive();
+        Waits.until(last.cancel());
+        last.requireAlive();
+        return arrived.isEmpty();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.abort();
+    }
+}
