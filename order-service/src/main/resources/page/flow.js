@@ -1,10 +1,10 @@
 import { chart } from "./chart.js";
 import { h, setText } from "./dom.js";
 import { claims } from "./identity.js";
+import { OPEN } from "./journey.js";
 import { latest } from "./latest.js";
 import { map as mapOf } from "./map.js";
 import { motion } from "./motion.js";
-import { OPEN } from "./order-words.js";
 import { statistics } from "./statistics.js";
 import { clock, duration, rate } from "./words.js";
 

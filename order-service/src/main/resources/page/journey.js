@@ -1,4 +1,4 @@
-// The way of an order through the services, as the events of the contract tell it. Pure.
+// The way of an order through the services, as the events of the contract tell it, and the words for it. Pure.
 
 export const SERVICES = ["order-service", "user-service", "payment-service", "notification-service"];
 
@@ -16,6 +16,20 @@ export const STEPS = [
   { id: "released", column: 6, service: "user-service", good: ["user.credit-released", "credit released"] },
   { id: "refunded", column: 6, service: "payment-service", good: ["payment.refunded", "money refunded"] },
 ];
+
+/** The statuses in which an order waits: the step that it made last, and what is told of it. */
+export const OPEN = {
+  PLACED: {
+    step: "placed", state: "Placed",
+    waits: "user-service to reserve the credit",
+    next: "Once the credit is reserved, the payment is asked for. If it is refused, or nobody answers in time, the order is cancelled.",
+  },
+  CREDIT_RESERVED: {
+    step: "asked", state: "Credit reserved, payment asked for",
+    waits: "payment-service to capture the money",
+    next: "Once the money is captured, the order is confirmed and the customer gets an email. If it is declined, or nobody answers in time, the order is cancelled and the credit released.",
+  },
+};
 
 /** What an order is undone by: nobody waits there. */
 export const UNDOING = new Set(["released", "refunded"]);
@@ -37,3 +51,27 @@ export const stepOf = (id) => BY_ID.get(id);
  * @returns {{step: string, isBad: boolean}|undefined} nothing if it is none of an order's
  */
 export const placeOf = (type) => BY_TYPE.get(type.replace(/\.v\d+$/, ""));
+
+const EVENTS = {
+  "order.placed": "placed the order",
+  "order.payment-requested": "asked for the payment",
+  "order.confirmed": "confirmed the order",
+  "order.cancelled": "cancelled the order",
+  "user.credit-reserved": "reserved the credit",
+  "user.credit-refused": "refused the credit",
+  "user.credit-released": "released the credit",
+  "payment.captured": "captured the money",
+  "payment.declined": "declined the payment",
+  "payment.refunded": "gave the money back",
+  "payment.action-required": "asked the customer to act",
+  "payment.settling": "began to wait for the bank",
+  "payment.refund-succeeded": "made a refund",
+  "payment.refund-failed": "found that a refund has failed",
+  "payment.disputed": "found the payment disputed",
+  "payment.dispute-closed": "found the dispute decided",
+  "notification.sent": "sent an email",
+  "notification.failed": "could tell nobody",
+};
+
+/** What somebody did who says that. */
+export const eventInWords = (type) => EVENTS[type.replace(/\.v\d+$/, "")] ?? type;

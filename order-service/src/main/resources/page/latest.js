@@ -1,6 +1,5 @@
 import { h, setText } from "./dom.js";
-import { placeOf, stepOf } from "./journey.js";
-import { OPEN } from "./order-words.js";
+import { OPEN, placeOf, stepOf } from "./journey.js";
 import { because, duration, money, shortId } from "./words.js";
 
 const MOST_SHOWN = 12;

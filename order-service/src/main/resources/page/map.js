@@ -17,6 +17,7 @@ export function map() {
     SERVICES.map((service, i) => h("div", { class: `lane lane-${i + 1}`, "aria-hidden": "true" }, h("span", {}, service))),
     canvas,
     h("ol", { "aria-label": "The steps of an order, and what happens at each" }, [...boxes.values()].map((it) => it.element)));
+  element.style.setProperty("--columns", Math.max(...STEPS.map((step) => step.column)));
 
   return {
     element,
@@ -33,8 +34,9 @@ function box({ id, column, service, good, bad }) {
   const well = h("span", { class: "rate" });
   const badly = h("span", { class: "bad" });
   const waits = h("span", { class: "waits" });
-  const element = h("li", { class: `step column-${column} lane-${SERVICES.indexOf(service) + 1}`, id: `step-${id}` },
+  const element = h("li", { class: `step lane-${SERVICES.indexOf(service) + 1}`, id: `step-${id}` },
     h("strong", {}, good[1]), h("span", { class: "unseen" }, ` at ${service}: `), well, badly, waits);
+  element.style.setProperty("--column", column);
 
   function show(recent, statistics) {
     const refused = bad ? recent.step(`${id}!`) : 0;

@@ -1,6 +1,7 @@
 import { h, setText, table } from "./dom.js";
 import { titled } from "./order-parts.js";
-import { eventInWords, orderInWords, speakerOf } from "./order-words.js";
+import { eventInWords } from "./journey.js";
+import { orderInWords, speakerOf } from "./order-words.js";
 import { clock, duration, money } from "./words.js";
 
 /**

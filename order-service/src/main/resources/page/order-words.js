@@ -1,23 +1,10 @@
+import { OPEN } from "./journey.js";
 import { because } from "./words.js";
 
 const UNDONE = {
   "credit release": "user-service to release the credit",
   refund: "payment-service to give the money back, or to say that it took none",
   "credit release and refund": "user-service to release the credit, and payment-service to give the money back or to say that it took none",
-};
-
-/** The statuses in which an order waits: the step that it made last, and what is told of it. */
-export const OPEN = {
-  PLACED: {
-    step: "placed", state: "Placed",
-    waits: "user-service to reserve the credit",
-    next: "Once the credit is reserved, the payment is asked for. If it is refused, or nobody answers in time, the order is cancelled.",
-  },
-  CREDIT_RESERVED: {
-    step: "asked", state: "Credit reserved, payment asked for",
-    waits: "payment-service to capture the money",
-    next: "Once the money is captured, the order is confirmed and the customer gets an email. If it is declined, or nobody answers in time, the order is cancelled and the credit released.",
-  },
 };
 
 /** Whom a payment can wait for. */
@@ -61,27 +48,3 @@ const SPEAKERS = { order: "order-service", user: "user-service", payment: "payme
 
 /** Who says events of that type. */
 export const speakerOf = (type) => SPEAKERS[type.split(".")[0]] ?? type.split(".")[0];
-
-const EVENTS = {
-  "order.placed": "placed the order",
-  "order.payment-requested": "asked for the payment",
-  "order.confirmed": "confirmed the order",
-  "order.cancelled": "cancelled the order",
-  "user.credit-reserved": "reserved the credit",
-  "user.credit-refused": "refused the credit",
-  "user.credit-released": "released the credit",
-  "payment.captured": "captured the money",
-  "payment.declined": "declined the payment",
-  "payment.refunded": "gave the money back",
-  "payment.action-required": "asked the customer to act",
-  "payment.settling": "began to wait for the bank",
-  "payment.refund-succeeded": "made a refund",
-  "payment.refund-failed": "found that a refund has failed",
-  "payment.disputed": "found the payment disputed",
-  "payment.dispute-closed": "found the dispute decided",
-  "notification.sent": "sent an email",
-  "notification.failed": "could tell nobody",
-};
-
-/** What somebody did who says that. */
-export const eventInWords = (type) => EVENTS[type.replace(/\.v\d+$/, "")] ?? type;

@@ -9,8 +9,8 @@ cpSync(process.argv[2], new URL("page-under-test", import.meta.url), { recursive
 const { sseReader } = await import("./page-under-test/sse.js");
 const { statistics, quantile } = await import("./page-under-test/statistics.js");
 const { oneIn, isChosen } = await import("./page-under-test/sampling.js");
-const { placeOf, stepOf, STEPS } = await import("./page-under-test/journey.js");
-const { orderInWords, speakerOf, eventInWords } = await import("./page-under-test/order-words.js");
+const { eventInWords, placeOf, stepOf, STEPS } = await import("./page-under-test/journey.js");
+const { orderInWords, speakerOf } = await import("./page-under-test/order-words.js");
 const { successors } = await import("./page-under-test/latest.js");
 const { silenceInWords } = await import("./page-under-test/trace.js");
 const { tidyUp } = await import("./page-under-test/tour-steps.js");

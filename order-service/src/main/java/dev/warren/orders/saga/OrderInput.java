@@ -2,12 +2,31 @@ package dev.warren.orders.saga;
 
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentStep;
+import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import java.time.Instant;
+import java.util.Set;
 import org.joda.money.Money;
 
 /** Everything that can happen to an order. */
 public sealed interface OrderInput {
+
+    /** The types of the events that {@link #of} knows. */
+    Set<String> HEARD = Set.of(
+            "user.credit-reserved.v1",
+            "user.credit-refused.v1",
+            "user.credit-released.v1",
+            "payment.captured.v1",
+            "payment.declined.v1",
+            "payment.refunded.v1",
+            "payment.action-required.v1",
+            "payment.settling.v1",
+            "payment.refund-succeeded.v1",
+            "payment.refund-failed.v1",
+            "payment.disputed.v1",
+            "payment.dispute-closed.v1");
 
     OrderId orderId();
 
@@ -56,4 +75,26 @@ public sealed interface OrderInput {
 
     /** A refund or a dispute, which is for the timeline alone. */
     record PaymentNoted(OrderId orderId, UserId userId) implements Answer {}
+
+    /** What an event of another service means to its order. */
+    static OrderInput of(Object event, long sequence) {
+        return switch (event) {
+            case UserEvent.CreditReserved it -> new CreditReserved(it.orderId(), it.userId(), it.amount());
+            case UserEvent.CreditRefused it -> new CreditRefused(it.orderId(), it.userId(), it.reason());
+            case UserEvent.CreditReleased it -> new CreditReleased(it.orderId(), it.userId(), it.amount());
+            case PaymentEvent.PaymentCaptured it -> new PaymentCaptured(it.orderId(), it.userId(), it.amount());
+            case PaymentEvent.PaymentDeclined it -> new PaymentDeclined(it.orderId(), it.userId(), it.amount());
+            case PaymentEvent.PaymentRefunded it -> new PaymentRefunded(it.orderId(), it.userId(), it.amount());
+            case PaymentStep.ActionRequired it ->
+                new PaymentDelayed(
+                        it.orderId(), it.userId(), it.amount(), new Order.Delay("customer", sequence), it.until());
+            case PaymentStep.PaymentSettling it ->
+                new PaymentDelayed(
+                        it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
+            case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
+            default ->
+                throw new IllegalArgumentException("order-service does not consume "
+                        + event.getClass().getSimpleName() + ": it consumes answers about credit and payment");
+        };
+    }
 }

@@ -16,9 +16,6 @@ import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderId;
-import dev.warren.events.PaymentEvent;
-import dev.warren.events.PaymentStep;
-import dev.warren.events.UserEvent;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.orders.saga.Order.AwaitingCredit;
@@ -243,24 +240,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
 
     @Override
     public OrderInput hear(Object event, long sequence) {
-        return switch (event) {
-            case UserEvent.CreditReserved it -> new CreditReserved(it.orderId(), it.userId(), it.amount());
-            case UserEvent.CreditRefused it -> new CreditRefused(it.orderId(), it.userId(), it.reason());
-            case UserEvent.CreditReleased it -> new CreditReleased(it.orderId(), it.userId(), it.amount());
-            case PaymentEvent.PaymentCaptured it -> new PaymentCaptured(it.orderId(), it.userId(), it.amount());
-            case PaymentEvent.PaymentDeclined it -> new PaymentDeclined(it.orderId(), it.userId(), it.amount());
-            case PaymentEvent.PaymentRefunded it -> new PaymentRefunded(it.orderId(), it.userId(), it.amount());
-            case PaymentStep.ActionRequired it ->
-                new PaymentDelayed(
-                        it.orderId(), it.userId(), it.amount(), new Order.Delay("customer", sequence), it.until());
-            case PaymentStep.PaymentSettling it ->
-                new PaymentDelayed(
-                        it.orderId(), it.userId(), it.amount(), new Order.Delay("bank", sequence), it.until());
-            case PaymentStep it -> new PaymentNoted(it.orderId(), it.userId());
-            default ->
-                throw new IllegalArgumentException("order-service does not consume "
-                        + event.getClass().getSimpleName() + ": it consumes answers about credit and payment");
-        };
+        return OrderInput.of(event, sequence);
     }
 
     @Override

@@ -19,19 +19,20 @@ class EveryStatusTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "order-service/src/main/resources/page/order-words.js",
-                "tools/dev/src/main/java/dev/warren/system/check/Sagas.java"
+                "order-service/src/main/resources/page/journey.js",
+                "tools/dev/src/main/java/dev/warren/system/check/SagaTable.java"
             })
     void whoever_tells_orders_apart_by_their_status_knows_them_all(String file) throws IOException {
         assertThat(Files.readString(Path.of("../..", file)))
                 .contains(Arrays.stream(OrderStatus.values())
+                        .filter(OrderStatus::isOpen)
                         .map(OrderStatus::name)
                         .toList());
     }
 
     @Test
     void the_checker_knows_every_deadline() {
-        assertThat(Path.of("../dev/src/main/java/dev/warren/system/check/Deadlines.java"))
+        assertThat(Path.of("../dev/src/main/java/dev/warren/system/check/SagaTable.java"))
                 .content()
                 .contains(Arrays.stream(CancellationReason.values())
                         .map(Enum::name)
@@ -46,6 +47,7 @@ class EveryStatusTest {
                 .contains(Catalogue.types().stream()
                         .map(type -> type.name().replaceFirst("\\.v\\d+$", ""))
                         .filter(it -> it.startsWith("order."))
+                        .map(it -> "[\"" + it + "\",")
                         .toList());
     }
 }

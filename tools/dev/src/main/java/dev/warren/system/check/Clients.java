@@ -138,8 +138,8 @@ final class Clients {
     }
 
     private static boolean isBackwards(Ok before, Ok now) {
-        int from = Sagas.STATUSES.indexOf(before.status());
-        int to = Sagas.STATUSES.indexOf(now.status());
+        int from = SagaTable.STATUSES.indexOf(before.status());
+        int to = SagaTable.STATUSES.indexOf(now.status());
         return to < from || to == from && before.settled() && !now.settled();
     }
 

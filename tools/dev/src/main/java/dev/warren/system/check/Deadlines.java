@@ -6,7 +6,6 @@ import dev.warren.system.check.Violation.Findings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -16,9 +15,6 @@ final class Deadlines {
 
     /** Databases keep microseconds, and events may keep less. */
     private static final Duration ROUNDING = Duration.ofMillis(1);
-
-    private static final Map<String, String> TIMEOUT_OF =
-            Map.of("order.placed.v2", "CREDIT_TIMEOUT", "order.payment-requested.v1", "PAYMENT_TIMEOUT");
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(60);
 
@@ -44,11 +40,13 @@ final class Deadlines {
 
     private static void kept(
             UUID order, Event waiting, Optional<Event> next, Instant takenAt, Limits limits, Findings found) {
-        String timeout = TIMEOUT_OF.get(waiting.type());
-        if (timeout == null) {
+        var patience =
+                SagaTable.after(waiting.type()).map(SagaTable.Stage::patience).orElse(null);
+        if (patience == null) {
             return;
         }
-        Instant due = due(waiting, limits);
+        String timeout = patience.reason();
+        Instant due = waiting.at().plus(patience.limit().apply(limits));
         Instant ended = next.map(Event::at).orElse(takenAt);
         boolean fired = next.isPresent() && timeout.equals(next.get().reason());
         if (fired && ended.plus(limits.clocks()).plus(ROUNDING).isBefore(due)) {
@@ -61,10 +59,5 @@ final class Deadlines {
                     "until " + due.plus(limits.slack()),
                     ended);
         }
-    }
-
-    private static Instant due(Event waiting, Limits limits) {
-        return waiting.at()
-                .plus(waiting.type().equals("order.placed.v2") ? limits.creditDeadline() : limits.paymentDeadline());
     }
 }

@@ -17,15 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** The way of every order, and of every other aggregate. */
 final class Sagas {
 
-    /** In the only order in which a client may see them. */
-    static final List<String> STATUSES = List.of("PLACED", "CREDIT_RESERVED", "CONFIRMED", "CANCELLED");
-
-    private static final Map<String, String> STATUS_AFTER = Map.of(
-            "order.placed.v2", "PLACED",
-            "order.payment-requested.v1", "CREDIT_RESERVED",
-            "order.confirmed.v1", "CONFIRMED",
-            "order.cancelled.v1", "CANCELLED");
-
     private static final Set<String> CREDIT_REFUSALS =
             Set.of("UNKNOWN_USER", "INSUFFICIENT_CREDIT", "CURRENCY_MISMATCH");
 
@@ -64,7 +55,9 @@ final class Sagas {
                 found.equal(
                         "status of order",
                         order.id(),
-                        STATUS_AFTER.get(life.getLast().type()),
+                        SagaTable.after(life.getLast().type())
+                                .map(SagaTable.Stage::status)
+                                .orElse(null),
                         order.status());
                 found.equal("reason of order", order.id(), life.getLast().reason(), order.reason());
             }
@@ -153,91 +146,5 @@ final class Sagas {
         }
         Event cause = facts.byId.get(event.cause());
         return cause == null ? "a message that nobody published: " + event.cause() : cause.type();
-    }
-
-    /**
-     * What may follow what, written down a second time: every row of the tables of the design that says something. A row the services
-     * have and this has not, or the other way about, is somebody's mistake.
-     */
-    private static final class SagaTable {
-
-        /**
-         * @param before what the aggregate said last; null at its start
-         * @param says what it says now
-         * @param reason of what it says, or null if it has none
-         * @param cause the type of what it heard; null if a command, a deadline or a call's result made it speak
-         */
-        record Row(
-                @Nullable String before,
-                String says,
-                @Nullable String reason,
-                @Nullable String cause) {
-            @Override
-            public String toString() {
-                return says
-                        + (reason == null ? "" : " (" + reason + ")")
-                        + (before == null ? " at the start" : " after " + before)
-                        + (cause == null ? "" : ", caused by " + cause);
-            }
-        }
-
-        private static final String PLACED = "order.placed.v2";
-        private static final String REQUESTED = "order.payment-requested.v1";
-        private static final String CONFIRMED = "order.confirmed.v1";
-        private static final String CANCELLED = "order.cancelled.v1";
-        private static final String RESERVED = "user.credit-reserved.v1";
-        private static final String REFUSED = "user.credit-refused.v1";
-        private static final String RELEASED = "user.credit-released.v1";
-        private static final String CAPTURED = "payment.captured.v1";
-        private static final String DECLINED = "payment.declined.v1";
-        private static final String REFUNDED = "payment.refunded.v1";
-
-        static final Set<Row> ORDER = Set.of(
-                new Row(null, PLACED, null, null),
-                new Row(PLACED, REQUESTED, null, RESERVED),
-                new Row(PLACED, CANCELLED, "UNKNOWN_USER", REFUSED),
-                new Row(PLACED, CANCELLED, "INSUFFICIENT_CREDIT", REFUSED),
-                new Row(PLACED, CANCELLED, "CURRENCY_MISMATCH", REFUSED),
-                new Row(PLACED, CANCELLED, "CREDIT_TIMEOUT", null),
-                new Row(PLACED, CANCELLED, "BY_CUSTOMER", null),
-                new Row(REQUESTED, CONFIRMED, null, CAPTURED),
-                new Row(REQUESTED, CANCELLED, "PAYMENT_DECLINED", DECLINED),
-                new Row(REQUESTED, CANCELLED, "PAYMENT_TIMEOUT", null),
-                new Row(REQUESTED, CANCELLED, "BY_CUSTOMER", null),
-                new Row(CONFIRMED, CANCELLED, "BY_CUSTOMER", null));
-
-        static final Set<Row> CREDIT = Set.of(
-                new Row(null, RESERVED, null, PLACED),
-                new Row(null, REFUSED, "UNKNOWN_USER", PLACED),
-                new Row(null, REFUSED, "INSUFFICIENT_CREDIT", PLACED),
-                new Row(null, REFUSED, "CURRENCY_MISMATCH", PLACED),
-                new Row(null, RELEASED, null, CANCELLED),
-                new Row(RESERVED, RELEASED, null, CANCELLED),
-                new Row(REFUSED, RELEASED, null, CANCELLED));
-
-        static final Set<Row> PAYMENT = Set.of(
-                new Row(null, CAPTURED, null, null),
-                new Row(null, DECLINED, "DECLINED_BY_PROVIDER", null),
-                new Row(null, DECLINED, "ORDER_CANCELLED", REQUESTED),
-                new Row(null, DECLINED, "ORDER_CANCELLED", null),
-                new Row(CAPTURED, REFUNDED, null, CANCELLED),
-                new Row(CAPTURED, REFUNDED, null, null));
-
-        /** The steps of a payment that are no answer to its order, and the answers after which each may come. */
-        static final Map<String, Set<String>> BETWEEN = Map.of(
-                "payment.action-required.v1",
-                Set.of("nothing"),
-                "payment.settling.v1",
-                Set.of("nothing"),
-                "payment.refund-succeeded.v1",
-                Set.of(CAPTURED, REFUNDED),
-                "payment.refund-failed.v1",
-                Set.of(CAPTURED, REFUNDED),
-                "payment.disputed.v1",
-                Set.of(CAPTURED, REFUNDED),
-                "payment.dispute-closed.v1",
-                Set.of(CAPTURED, REFUNDED));
-
-        private SagaTable() {}
     }
 }
