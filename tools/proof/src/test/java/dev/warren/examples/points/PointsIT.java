@@ -40,8 +40,7 @@ class PointsIT {
 
     private static void place(Rig system, int orders) {
         try {
-            var load = new Load(system.edge("order-service"), system.edge("user-service"));
-            load.place(orders, 4, load.registerUsers(), accepted -> {});
+            new Load(system.edge("order-service")).place(orders, 4);
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

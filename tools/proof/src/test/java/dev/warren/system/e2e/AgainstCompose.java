@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,14 +47,10 @@ class AgainstCompose extends Journeys {
     @ParameterizedTest
     @ValueSource(strings = {"payment-service", "order-service", "rabbitmq", "postgres"})
     void what_is_killed_under_load_comes_back_and_nothing_is_lost(String container) throws Exception {
-        var load = new Load(SYSTEM.edge("order-service"), SYSTEM.edge("user-service"));
-        var users = load.registerUsers();
-        var accepted = new AtomicInteger();
-        var placing = load.begin(300, 8, users, accepted::set);
-        await().atMost(BACK).until(() -> accepted.get() >= 50);
+        var placing = new Load(SYSTEM.edge("order-service")).begin(300, 8).awaitAccepted(50);
         CONTAINERS.run("kill", container);
         CONTAINERS.run("up", "-d", "--no-build", "--no-recreate");
-        audit(placing.get().ids());
+        audit(placing.all());
     }
 
     @Test
@@ -86,12 +81,11 @@ class AgainstCompose extends Journeys {
 
     @Test
     void what_it_has_stored_outlives_its_containers() throws Exception {
-        var load = new Load(SYSTEM.edge("order-service"), SYSTEM.edge("user-service"));
-        var placed = load.place(20, 4, load.registerUsers(), accepted -> {});
-        audit(placed.ids());
+        var placed = new Load(SYSTEM.edge("order-service")).place(20, 4);
+        audit(placed);
         CONTAINERS.run("down");
         CONTAINERS.run("up", "-d", "--no-build");
         CONTAINERS.awaitReady(starting -> {});
-        audit(placed.ids());
+        audit(placed);
     }
 }

@@ -1,15 +1,12 @@
 package dev.warren.system.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Await;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,15 +22,11 @@ class ClusterIT {
     @Test
     void the_node_that_leads_is_killed_under_load_and_comes_back_and_no_order_is_lost() throws Exception {
         try (var rig = Rig.onCluster(Site.ofTest("cluster")).start()) {
-            var load = new Load(rig.edge("order-service"), rig.edge("user-service"));
-            var users = load.registerUsers();
-            var accepted = new AtomicInteger();
-            var placing = load.begin(ORDERS, 4, users, accepted::set);
-            assertThat(Await.until(Duration.ofSeconds(30), () -> accepted.get() >= ORDERS / 4))
-                    .isTrue();
+            var load = new Load(rig.edge("order-service"));
+            var placing = load.begin(ORDERS, 4).awaitAccepted(ORDERS / 4);
             rig.broker().kill();
 
-            String order = load.place(ORDERS, users);
+            String order = load.place();
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> rig.edge("order-service")
                             .get("/orders/" + order)
@@ -43,7 +36,7 @@ class ClusterIT {
                             .equals("CONFIRMED"));
 
             rig.broker().start();
-            var all = new ArrayList<>(placing.get().ids());
+            var all = new ArrayList<>(placing.all());
             all.add(order);
             Audit.of(rig, all);
         }

@@ -44,9 +44,9 @@ class FeedIT {
         var edge = system.service("order-service");
         var http = HttpClient.newHttpClient();
         var readers = new ArrayList<Reader>();
-        List<String> users = new Load(edge.edge(), system.edge("user-service")).registerUsers();
+        var load = new Load(edge.edge());
         // A journal without an event has no place to come back to.
-        place(system, users);
+        place(system, load);
         try {
             for (int i = 0; i < READERS; i++) {
                 // One in ten through the gateway of another service.
@@ -60,7 +60,7 @@ class FeedIT {
                     .orElseThrow();
 
             Duration before = cpu(edge);
-            place(system, users);
+            place(system, load);
             long events = awaitAll(system, readers, from);
             log.info(
                     "{} readers, {} events: {} of CPU in the edge",
@@ -70,12 +70,12 @@ class FeedIT {
             system.broker().kill();
             system.broker().start();
             system.awaitReady();
-            place(system, users);
+            place(system, load);
             awaitAll(system, readers, from);
             edge.kill();
             edge.launch();
             edge.awaitReady();
-            place(system, users);
+            place(system, load);
             awaitAll(system, readers, from);
             assertThat(readers).allSatisfy(reader -> assertThat(reader.said).doesNotContain("reset"));
         } finally {
@@ -84,10 +84,9 @@ class FeedIT {
         system.awaitReady();
     }
 
-    private static void place(Rig system, List<String> users) throws Exception {
+    private static void place(Rig system, Load load) throws Exception {
         var orders = system.edge("order-service");
-        var load = new Load(orders, system.edge("user-service"));
-        for (String id : load.place(ORDERS, 4, users, accepted -> {}).ids()) {
+        for (String id : load.place(ORDERS, 4)) {
             await().pollDelay(Duration.ZERO)
                     .atMost(LIMIT)
                     .until(() -> orders.get("/orders/" + id)

@@ -15,9 +15,9 @@ import dev.warren.system.rig.SharedRig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -52,22 +52,16 @@ class JourneyIT extends Journeys {
 
     @Test
     void a_stop_of_each_service_in_the_middle_loses_nothing() throws Exception {
-        var load = new Load(rig.edge("order-service"), rig.edge("user-service"));
-        var users = load.registerUsers();
-        var accepted = new AtomicInteger();
-        var placing = load.begin(800, 8, users, accepted::set);
-        int goOn = 0;
+        var load = new Load(rig.edge("order-service"));
+        var accepted = new ArrayList<String>();
         for (ServiceProcess service : rig.services()) {
-            int next = goOn + 100;
-            assertThat(Await.until(Duration.ofSeconds(60), () -> accepted.get() >= next || placing.isDone()))
-                    .as("accepted %s of %s before %s is stopped", accepted.get(), next, service.name())
-                    .isTrue();
+            var placing = load.begin(100, 8).awaitAccepted(30);
             Stops.inTime(service);
             service.launch();
             service.awaitReady();
-            goOn = accepted.get();
+            accepted.addAll(placing.all());
         }
-        Audit.of(rig, placing.get().ids());
+        Audit.of(rig, accepted);
         rig.awaitReady();
     }
 
@@ -75,7 +69,7 @@ class JourneyIT extends Journeys {
     @Test
     void a_user_is_known_with_the_orders_until_the_one_who_answers_is_gone_from_every_edge() throws Exception {
         var orders = rig.edge("order-service");
-        String user = new Load(orders, rig.edge("user-service")).registerUsers().getFirst();
+        String user = new Load(orders).users().getFirst();
         await().untilAsserted(() -> {
             var known = orders.get("/users/" + user + "/orders").expect(200);
             assertThat(known.get("degraded").asBoolean()).isFalse();

@@ -133,7 +133,6 @@ abstract class Journeys {
 
     @Test
     void a_thousand_orders_at_32_connections_all_end_and_the_books_balance() throws Exception {
-        var load = new Load(system().edge("order-service"), system().edge("user-service"));
-        audit(load.place(1000, 32, load.registerUsers(), accepted -> {}).ids());
+        audit(new Load(system().edge("order-service")).place(1000, 32));
     }
 }

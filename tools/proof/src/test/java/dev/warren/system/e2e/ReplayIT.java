@@ -8,7 +8,6 @@ import com.rabbitmq.client.Connection;
 import dev.warren.messaging.Participant;
 import dev.warren.payments.PaymentService;
 import dev.warren.system.load.Load;
-import dev.warren.system.load.Orders;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Replay;
 import dev.warren.system.replay.Selection;
@@ -16,6 +15,7 @@ import dev.warren.system.replay.Target;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -37,19 +37,19 @@ class ReplayIT {
     private static final int ORDERS = Integer.getInteger("warren.replayed-orders", 100);
 
     private static Rig system;
+    private static Load load;
 
     private final Instant start = Instant.now();
 
     @BeforeAll
-    static void start(Rig rig) {
+    static void start(Rig rig) throws IOException {
         system = rig;
+        load = new Load(rig.edge("order-service"));
     }
 
     @Test
     void everything_told_twice_to_everybody_changes_no_balance_captures_nothing_and_mails_nothing() throws Exception {
-        var load = new Load(system.edge("order-service"), system.edge("user-service"));
-        var placed = load.place(ORDERS, 32, load.registerUsers(), accepted -> {});
-        Audit.of(system, placed.ids());
+        Audit.of(system, load.place(ORDERS, 32));
         Snapshot before = Snapshot.of(system);
         for (int time = 1; time <= 2; time++) {
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -81,7 +81,7 @@ class ReplayIT {
         try (Connection connection = system.broker().administrator().newConnection("somebody");
                 Channel channel = connection.createChannel()) {
             channel.queueUnbind(PaymentService.PARTICIPANT.queue(), "order.events", REQUESTED);
-            order = place();
+            order = load.place();
             await().untilAsserted(() -> assertThat(status(order)).isEqualTo("CREDIT_RESERVED"));
             await().untilAsserted(() -> assertThat(
                             replay(PaymentService.PARTICIPANT, true).survey().heard())
@@ -109,19 +109,6 @@ class ReplayIT {
                 new JournalSource(administrator, start),
                 Selection.between(start, Instant.now()),
                 new Target(participant, isMissed));
-    }
-
-    private static String place() throws Exception {
-        String user = system.edge("user-service")
-                .post("/users", Orders.user("Ada", "ada@example.com", "1000000.00"))
-                .expect(201)
-                .get("id")
-                .asText();
-        return system.edge("order-service")
-                .post("/orders", Orders.order(user, "book", 1, "12.50", "pm_card_visa"))
-                .expect(202)
-                .get("id")
-                .asText();
     }
 
     private static String status(String order) throws Exception {

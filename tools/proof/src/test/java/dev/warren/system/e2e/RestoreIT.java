@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -62,7 +61,6 @@ class RestoreIT {
 
     private static Rig rig;
     private static Load load;
-    private static List<String> users;
     private static Backup backup;
     private static Instant backedUp;
 
@@ -80,11 +78,10 @@ class RestoreIT {
         var site = Site.ofTest("restore");
         rig = Rig.at(site);
         rig.start();
-        load = new Load(rig.edge("order-service"), rig.edge("user-service"));
-        users = load.registerUsers();
+        load = new Load(rig.edge("order-service"));
         await().atMost(SOON)
                 .until(() -> ask("notification-service", "select user_id from recipients")
-                        .containsAll(users));
+                        .containsAll(load.users()));
         rig.service("notification-service").pause();
         confirmed = place("CONFIRMED");
         rig.service("payment-service").pause();
@@ -95,12 +92,10 @@ class RestoreIT {
         rig.edge("order-service").post("/orders/" + cancelled + "/cancel").expect(202);
         await().atMost(SOON)
                 .until(() -> ask("order-service", "select id from outbox").isEmpty());
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var meanwhile = threads.submit(() -> load.place(100, 4, users, accepted -> {}));
-            backup = Backup.of(rig.database(), site.folder().resolve("backup"));
-            backedUp = Instant.now();
-            meanwhile.get();
-        }
+        var meanwhile = load.begin(100, 4);
+        backup = Backup.of(rig.database(), site.folder().resolve("backup"));
+        backedUp = Instant.now();
+        meanwhile.all();
         rig.services().forEach(ServiceProcess::resume);
         place("CONFIRMED");
     }
@@ -214,7 +209,7 @@ class RestoreIT {
     }
 
     private static String place(String status) throws Exception {
-        String order = load.place(0, users);
+        String order = load.place();
         await().atMost(SOON)
                 .until(() -> ask("order-service", "select status from orders where id = '%s'".formatted(order))
                         .contains(status));

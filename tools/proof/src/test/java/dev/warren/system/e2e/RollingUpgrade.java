@@ -5,10 +5,9 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,32 +23,18 @@ class RollingUpgrade {
     @Test
     void instance_by_instance_under_load_and_nothing_is_lost() throws Exception {
         try (Rig rig = Rig.at(OLDER).start()) {
-            List<String> users = new Load(rig.edge("order-service"), rig.edge("user-service")).registerUsers();
+            var load = new Load(rig.edge("order-service"));
             var accepted = new ArrayList<String>();
             accepted.addAll(
-                    replace(rig, users, "notification-service", "user-service", "payment-service", "order-service"));
-            accepted.addAll(replace(rig, users, "order-service", "notification-service"));
+                    replace(rig, load, "notification-service", "user-service", "payment-service", "order-service"));
+            accepted.addAll(replace(rig, load, "order-service", "notification-service"));
             Audit.of(rig, accepted);
         }
     }
 
     /** Returns the orders that were placed meanwhile, at the edge of a service that stays. */
-    private static List<String> replace(Rig rig, List<String> users, String door, String... services) throws Exception {
-        var isOver = new AtomicBoolean();
-        var load = new Load(rig.edge(door), rig.edge(door));
-        var placing = CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        var ids = new ArrayList<String>();
-                        while (!isOver.get()) {
-                            ids.addAll(load.place(50, 8, users, accepted -> {}).ids());
-                        }
-                        return ids;
-                    } catch (Exception e) {
-                        throw new IllegalStateException(e);
-                    }
-                },
-                Thread::startVirtualThread);
+    private static List<String> replace(Rig rig, Load load, String door, String... services) throws Exception {
+        var placing = load.through(rig.edge(door)).stream(8, Duration.ZERO);
         for (String service : services) {
             ServiceProcess older = rig.service(service);
             ServiceProcess newer = rig.add(service, NEWER.project());
@@ -58,7 +43,6 @@ class RollingUpgrade {
             rig.remove(older);
             rig.awaitReady();
         }
-        isOver.set(true);
-        return placing.get();
+        return placing.stop();
     }
 }

@@ -9,14 +9,9 @@ import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site.Extras;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,9 +30,6 @@ class RollingVersionsIT {
     /** Half of what is promised, as the machine is shared: {@code -Dwarren.rolling-orders=100}. */
     private static final int ORDERS_PER_SECOND = Integer.getInteger("warren.rolling-orders", 50);
 
-    /** On a machine that has no time for that many, they would only pile up. */
-    private static final int AT_A_TIME = 4 * ORDERS_PER_SECOND;
-
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @Test
@@ -46,27 +38,11 @@ class RollingVersionsIT {
         ServiceProcess second = rig.add("order-service");
         second.launch(saying(OLDER));
         rig.awaitReady();
-        var load = new Load(rig.edge("notification-service"), rig.edge("user-service"));
-        List<String> users = load.registerUsers();
-        var placed = new ArrayList<Future<String>>();
-        var underWay = new Semaphore(AT_A_TIME);
+        var placing = new Load(rig.edge("notification-service")).stream(ORDERS_PER_SECOND, Duration.ofSeconds(1));
         long begun = System.nanoTime();
-        try (var tap = new EventTap(rig.broker().administrator(), event -> said.merge(event.type(), 1, Integer::sum));
-                var threads = Executors.newVirtualThreadPerTaskExecutor();
-                var pace = Executors.newSingleThreadScheduledExecutor()) {
-            Runnable place = () -> {
-                int n = placed.size();
-                if (underWay.tryAcquire()) {
-                    placed.add(threads.submit(() -> {
-                        try {
-                            return load.place(n, users);
-                        } finally {
-                            underWay.release();
-                        }
-                    }));
-                }
-            };
-            pace.scheduleAtFixedRate(place, 0, 1000 / ORDERS_PER_SECOND, TimeUnit.MILLISECONDS);
+        try (placing;
+                var tap = new EventTap(
+                        rig.broker().administrator(), event -> said.merge(event.type(), 1, Integer::sum))) {
             ServiceProcess first = rig.service("order-service");
             awaitBoth(said);
             first.stop();
@@ -75,12 +51,8 @@ class RollingVersionsIT {
             awaitBoth(said);
             rig.remove(second);
             rig.awaitReady();
-            pace.shutdownNow();
         }
-        var accepted = new ArrayList<String>();
-        for (Future<String> order : placed) {
-            accepted.add(order.get());
-        }
+        List<String> accepted = placing.all();
         var took = Duration.ofNanos(System.nanoTime() - begun);
         log.info("{} orders accepted in {}; said: {}", accepted.size(), took, said);
         Audit.of(rig, accepted);

@@ -2,15 +2,13 @@ package dev.warren.system.e2e;
 
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Edge.Answer;
-import dev.warren.system.load.Orders;
+import dev.warren.system.load.Load;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,7 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Visitors implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final int USERS = 4;
     /** Of so many requests, one places an order. */
     private static final int ORDERS = 10;
 
@@ -32,7 +29,7 @@ final class Visitors implements AutoCloseable {
     private static final int WARM_UP = 400;
 
     private final Edge edge;
-    private final List<String> users = new ArrayList<>();
+    private final Load load;
     private final List<String> paths = new ArrayList<>();
     private final AtomicLong asked = new AtomicLong();
     private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
@@ -48,20 +45,18 @@ final class Visitors implements AutoCloseable {
         }
     }
 
-    Visitors(Edge edge) {
+    Visitors(Edge edge) throws IOException {
         this.edge = edge.within(PATIENCE);
+        this.load = new Load(this.edge);
     }
 
     /**
-     * Registers users and places an order for each, and asks some hundred times, one after the other; then so many requests a second are
+     * Places an order for each user, and asks some hundred times, one after the other; then so many requests a second are
      * made until the visitors are closed.
      */
-    void visit(int perSecond) throws IOException {
-        for (int n = 0; n < USERS; n++) {
-            var body = Orders.user("Visitor " + n, "visitor" + n + "@example.com", "1000000.00");
-            String user = edge.post("/users", body).expect(201).get("id").asText();
-            users.add(user);
-            String order = place(user).expect(202).get("id").asText();
+    void visit(int perSecond) throws Exception {
+        for (String user : load.users()) {
+            String order = load.place();
             accepted.add(order);
             paths.addAll(List.of(
                     "/users/" + user,
@@ -82,7 +77,7 @@ final class Visitors implements AutoCloseable {
         String request = places ? "POST /orders" : "GET " + path;
         Instant askedAt = Instant.now();
         try {
-            Answer answer = places ? place(users.get((int) (n % users.size()))) : edge.get(path);
+            Answer answer = places ? load.tryToPlace() : edge.get(path);
             if (answer.status() != (places ? 202 : 200)) {
                 failures.add(new Failure(askedAt, Instant.now(), request, answer.status() + " " + answer.body()));
             } else if (places) {
@@ -91,11 +86,6 @@ final class Visitors implements AutoCloseable {
         } catch (IOException e) {
             failures.add(new Failure(askedAt, Instant.now(), request, e.toString()));
         }
-    }
-
-    private Answer place(String user) throws IOException {
-        var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
-        return edge.post("/orders", Orders.order(user, "book", 1, "1.50", "pm_card_visa"), key);
     }
 
     /** How many requests were made so far. */

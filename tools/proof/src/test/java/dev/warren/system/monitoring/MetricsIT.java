@@ -36,11 +36,10 @@ class MetricsIT {
     @BeforeAll
     static void scrape(Rig rig) throws Exception {
         var orders = rig.edge("order-service");
-        var load = new Load(orders, rig.edge("user-service"));
-        var users = load.registerUsers();
-        String order = load.place(1, 1, users, accepted -> {}).ids().getFirst();
+        var load = new Load(orders);
+        String order = load.place();
         assertThat(Await.until(SOON, () -> isNotified(rig, order))).isTrue();
-        orders.get("/users/%s/orders".formatted(users.getFirst())).expect(200);
+        orders.get("/users/%s/orders".formatted(load.users().getFirst())).expect(200);
         for (ServiceProcess service : rig.services()) {
             service.edge().get("/services/user-service/info").expect(200);
             service.edge().get("/services/order-service/info").expect(200);

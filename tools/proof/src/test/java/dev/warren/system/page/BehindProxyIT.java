@@ -6,40 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Response;
 import com.sun.net.httpserver.HttpServer;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.proxy.Nginx;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.SharedRig;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The live page through a real nginx that was told where the service is and nothing else, and pages that are not the service's. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class BehindProxyIT {
 
     private static Rig system;
-    private static Browsers browsers;
 
     @BeforeAll
     static void start(Rig rig) {
         system = rig;
-        browsers = new Browsers();
-    }
-
-    @AfterAll
-    static void end() {
-        browsers.close();
     }
 
     @ParameterizedTest
@@ -47,7 +33,7 @@ class BehindProxyIT {
     void the_page_shows_what_happens_and_places_orders(String path, String service) {
         var door = system.service("order-service");
         try (var nginx = new Nginx("location %s { proxy_pass %s; }".formatted(path, service), door.port());
-                var visit = browsers.visit(door, new NewContextOptions().setViewportSize(1400, 900))) {
+                var visit = Chromium.visit(door, new NewContextOptions().setViewportSize(1400, 900))) {
             visit.page().navigate(nginx.uri() + path);
 
             visit.sees("connection", "Live since");
@@ -84,7 +70,7 @@ class BehindProxyIT {
             call.close();
         });
         stranger.start();
-        try (var visit = browsers.visit(door, new NewContextOptions())) {
+        try (var visit = Chromium.visit(door, new NewContextOptions())) {
             visit.page().navigate("http://127.0.0.2:" + stranger.getAddress().getPort());
 
             Response refused = visit.page()

@@ -8,46 +8,32 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.SharedRig;
 import dev.warren.system.tour.Damage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What went wrong and how it is repaired, on the live page. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class DeadLettersPageIT {
 
     private static Rig system;
     private static Edge door;
-    private static Browsers browsers;
 
     @BeforeAll
     static void start(Rig rig) {
         system = rig;
         door = rig.edge("order-service");
-        browsers = new Browsers();
-    }
-
-    @AfterAll
-    static void end() {
-        browsers.close();
     }
 
     private static Visit open() {
-        var visit = browsers.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
+        var visit = Chromium.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
         visit.sees("connection", "Live since");
         return visit;
     }

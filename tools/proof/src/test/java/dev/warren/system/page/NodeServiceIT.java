@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Browser.NewContextOptions;
 import dev.warren.local.Command;
 import dev.warren.local.Ports;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.load.Customers;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Guest;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,15 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service and a caller in Node.js, copied out of the manual. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class NodeServiceIT {
 
     private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));
@@ -50,8 +44,7 @@ class NodeServiceIT {
         copy("requests.md", "js", "ask.js");
         var door = system.service("order-service");
         Edge users = system.edge("user-service");
-        try (var guest = Guest.on(system, DescribedService.in(folder).participant());
-                var browsers = new Browsers()) {
+        try (var guest = Guest.on(system, DescribedService.in(folder).participant())) {
             environment = Map.of(
                     "NODE_PATH",
                     NodePrograms.file("").toString(),
@@ -79,7 +72,7 @@ class NodeServiceIT {
                                     () -> users.read("/stock/a/b").get("port").asInt())
                             .limit(4))
                     .containsExactlyInAnyOrder(first, first, second, second));
-            try (var visit = browsers.visit(door, new NewContextOptions())) {
+            try (var visit = Chromium.visit(door, new NewContextOptions())) {
                 visit.sees("services", "stockport " + second);
                 visit.screenshot("foreign", "services");
                 assertThat(visit.complaints()).isEmpty();

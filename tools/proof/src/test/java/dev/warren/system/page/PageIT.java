@@ -8,12 +8,11 @@ import com.microsoft.playwright.Locator;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.Secrets;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.load.Edge;
+import dev.warren.system.load.Load;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
-import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site.Extras;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,42 +20,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What one can do and see on the live page. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class PageIT {
 
     private static final int MOST_TABS = 60;
 
     private static Rig system;
     private static Edge door;
-    private static Browsers browsers;
     private Visit visit;
 
     @BeforeAll
     static void start(Rig rig) {
         system = rig;
         door = rig.edge("order-service");
-        browsers = new Browsers();
-    }
-
-    @AfterAll
-    static void end() {
-        browsers.close();
     }
 
     @BeforeEach
     void open() {
-        visit = browsers.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
+        visit = Chromium.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
         visit.sees("connection", "Live since");
     }
 
@@ -204,7 +191,7 @@ class PageIT {
         visit.sees("sample-told", "10 orders accepted.");
         assertThat(latest().nth(9)).containsText("confirmed");
 
-        try (var others = new OrderStream(system, 1)) {
+        try (var others = new Load(door).stream(1, Duration.ofMillis(100))) {
             latest().first().focus();
             visit.press("ArrowDown");
             visit.press("ArrowDown");
@@ -245,7 +232,7 @@ class PageIT {
         secured.launch(
                 new Extras(List.of(), Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET", secret)));
         secured.awaitReady();
-        try (var guest = browsers.visit(secured, new NewContextOptions())) {
+        try (var guest = Chromium.visit(secured, new NewContextOptions())) {
             guest.sees("connection", "ask for a token");
             guest.section("token")
                     .fill(new TokenSigner(new SigningSecret(secret), Clock.systemUTC())

@@ -7,29 +7,23 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.options.ColorScheme;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.launcher.OrderIds;
+import dev.warren.system.load.Load;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.SharedRig;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The live page for everybody: whoever listens to it, looks at it at night or on a phone, or while much happens. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class PageQualityIT {
 
     private static final Logger log = LoggerFactory.getLogger(PageQualityIT.class);
@@ -58,21 +52,14 @@ class PageQualityIT {
             }""";
 
     private static Rig system;
-    private static Browsers browsers;
 
     @BeforeAll
     static void start(Rig rig) {
         system = rig;
-        browsers = new Browsers();
-    }
-
-    @AfterAll
-    static void end() {
-        browsers.close();
     }
 
     private static Visit open(NewContextOptions options) {
-        return browsers.visit(system.service("order-service"), options);
+        return Chromium.visit(system.service("order-service"), options);
     }
 
     @ParameterizedTest
@@ -166,7 +153,7 @@ class PageQualityIT {
     void while_more_orders_flow_than_it_can_draw_it_shows_some_counts_all_and_stays_usable() throws Exception {
         try (var visit = open(new NewContextOptions().setViewportSize(1400, 900))) {
             visit.sees("connection", "Live since");
-            try (var orders = new OrderStream(system, CUSTOMERS)) {
+            try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, Duration.ZERO)) {
                 visit.sees("flow-note", Pattern.compile("1 order in \\d+ is shown"));
                 await().atMost(AGREEMENT)
                         .pollInSameThread()
@@ -180,10 +167,10 @@ class PageQualityIT {
                 assertThat(visit.page().locator("html")).hasAttribute("data-theme", "dark");
                 log.info("{} orders a second accepted, a frame every {} ms", orders.perSecond(SHOWN_MEAN), frame);
 
-                orders.stop();
+                int accepted = orders.stop().size();
                 await().pollInSameThread()
                         .untilAsserted(() ->
-                                assertThat(number(visit, "flow-note", COUNTED)).isEqualTo(orders.accepted()));
+                                assertThat(number(visit, "flow-note", COUNTED)).isEqualTo(accepted));
             }
             assertThat(visit.complaints()).isEmpty();
         }

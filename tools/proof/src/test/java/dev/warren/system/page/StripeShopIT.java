@@ -11,7 +11,6 @@ import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.local.stripe.Webhooks;
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.collect.Collector;
@@ -20,7 +19,6 @@ import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,15 +32,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A shop that changes to Stripe: what its customers and its support see on the page and in mails, and what the books say. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StripeShopIT {
     private static final Duration AT_MOST = Duration.ofSeconds(90);
@@ -56,9 +50,6 @@ class StripeShopIT {
     private String user;
     private String leftAlone;
     private Visit visit;
-
-    @AutoClose
-    private Browsers browsers;
 
     @AutoClose("run")
     private final Runnable backToTheSimulatedProvider = () -> restart(Site.Extras.NONE);
@@ -76,10 +67,9 @@ class StripeShopIT {
         var settings = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
         settings.put("PAYMENTS_PROVIDER_CUSTOMER_WAIT", "30s");
         restart(new Site.Extras(List.of(), settings));
-        browsers = new Browsers();
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
-        visit = browsers.visit(
+        visit = Chromium.visit(
                 rig.service("order-service"),
                 new NewContextOptions().setViewportSize(1400, 900).setReducedMotion(ReducedMotion.REDUCE));
     }

@@ -3,36 +3,35 @@ package dev.warren.system.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.system.BesideTheSharedRig;
+import dev.warren.extras.settings.Change;
+import dev.warren.extras.settings.Changes;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.collect.Shares;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
-import dev.warren.system.rig.SharedRig;
-import dev.warren.system.rig.Site.Extras;
 import dev.warren.system.tour.Tour;
 import dev.warren.system.tour.Tour.Guide;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Order;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The tour as the terminal goes it. */
-@BesideTheSharedRig
-@ExtendWith(SharedRig.class)
-@Order(SharedRig.NEAR_THE_END)
+@OnThePage
 class TourIT {
 
     @Test
     void it_breaks_the_system_waits_for_the_deadline_repairs_its_own_and_the_books_balance(Rig system)
             throws Exception {
         ServiceProcess orders = system.service("order-service");
-        restart(orders, new Extras(List.of(), Map.of("ORDERS_PAYMENT_DEADLINE", "5s")));
+        setPaymentDeadline(system, "5s");
         var told = new ArrayList<String>();
         Set<String> before = violations(system);
         try (var foreign = new ForeignLetters(system)) {
@@ -40,8 +39,7 @@ class TourIT {
                     .run();
             foreign.areUntouched();
         } finally {
-            restart(orders, Extras.NONE);
-            system.awaitReady();
+            setPaymentDeadline(system, null);
         }
         assertThat(violations(system)).isSubsetOf(before);
         assertThat(told)
@@ -73,10 +71,13 @@ class TourIT {
         return found;
     }
 
-    private static void restart(ServiceProcess service, Extras extras) {
-        service.stop();
-        service.launch(extras);
-        service.awaitReady();
+    /** Blocks until order-service has taken it. */
+    private static void setPaymentDeadline(Rig system, @Nullable String value) throws IOException {
+        var change = new Change(Instant.now(), "the tour", null, "orders.payment-deadline", value, null);
+        Changes.append(system.settings(), change);
+        String taken = value == null ? "setting taken back: " + change.setting() : "setting taken: " + change;
+        await().until(() ->
+                Files.readString(system.service("order-service").log()).contains(taken));
     }
 
     private record Listener(List<String> told, Edge payments) implements Guide {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Command;
-import dev.warren.system.load.Customers;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
@@ -47,9 +46,7 @@ class ComingAndGoingIT {
     void connections_memory_and_threads_are_afterwards_as_before(Rig system) throws Exception {
         var gateway = system.service("payment-service");
         var owner = system.service("order-service");
-        var load = new Load(owner.edge(), system.edge("user-service"));
-        var users = Customers.register(system.edge("user-service"), 1, 0);
-        Callable<String> order = () -> load.place(0, users);
+        Callable<String> order = new Load(owner.edge())::place;
         order.call();
         round(gateway, owner, 4, order);
         var before = Map.of(gateway, Held.by(gateway), owner, Held.by(owner));

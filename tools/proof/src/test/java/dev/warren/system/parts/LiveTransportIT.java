@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.system.load.Customers;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,15 +26,13 @@ class LiveTransportIT {
 
     private static Rig system;
     private static Load load;
-    private static List<String> users;
 
     @BeforeAll
     static void start(Rig rig) throws Exception {
         system = rig;
-        load = new Load(rig.edge("order-service"), rig.edge("user-service"));
-        users = Customers.register(rig.edge("user-service"), 1, 0);
+        load = new Load(rig.edge("order-service"));
         // A journal without an event has no place to come back to.
-        load.place(0, users);
+        load.place();
     }
 
     @ParameterizedTest
@@ -53,11 +49,11 @@ class LiveTransportIT {
         var again = new Transport.Reader();
         var connection = transport.open(port, "types=order.confirmed", null, first);
         SOON.until(() -> first.place.get() != null);
-        String seen = load.place(0, users);
+        String seen = load.place();
         SOON.untilAsserted(() -> assertThat(first.about(seen)).containsExactly(CONFIRMED));
         connection.close();
 
-        String missed = load.place(0, users);
+        String missed = load.place();
         SOON.until(() -> system.edge("order-service")
                 .read("/orders/" + missed)
                 .get("settled")
@@ -78,7 +74,7 @@ class LiveTransportIT {
                 "types=order.placed",
                 reader);
         SOON.until(() -> reader.place.get() != null);
-        String order = load.place(0, users);
+        String order = load.place();
         SOON.until(() -> !reader.about(order).isEmpty());
 
         socket.sendText("{\"types\":\"order.confirmed\"}", true).join();

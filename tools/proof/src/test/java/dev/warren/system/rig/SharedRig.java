@@ -1,11 +1,13 @@
 package dev.warren.system.rig;
 
 import dev.warren.system.BesideTheSharedRig;
+import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Gives tests the rig that they share: it starts with the first class that asks for it and ends after the last test. It is full of what
@@ -33,6 +35,10 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     /** For the class that leaves more than anybody could know. */
     public static final int LAST = Integer.MAX_VALUE;
 
+    /** For most of their long lives these services do nothing else. */
+    private static final Map<String, String> SLOWER_HEARTBEATS =
+            Map.of("MESSAGING_REGISTRY_INTERVAL", "1500ms", "MESSAGING_REGISTRY_EXPIRY", "4500ms");
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Rig.class;
@@ -54,12 +60,13 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     }
 
     private static Rig of(ExtensionContext context) {
-        boolean second = context.getRequiredTestClass().isAnnotationPresent(BesideTheSharedRig.class);
+        boolean second = AnnotationSupport.isAnnotated(context.getRequiredTestClass(), BesideTheSharedRig.class);
         return context.getRoot()
                 .getStore(Namespace.create(SharedRig.class))
                 .getOrComputeIfAbsent(
                         second ? "second" : "shared",
-                        name -> Rig.at(Site.ofTest(name)).start(),
+                        name -> Rig.at(Site.ofTest(name).with(SLOWER_HEARTBEATS))
+                                .start(),
                         Rig.class);
     }
 }

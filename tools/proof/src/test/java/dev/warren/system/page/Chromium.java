@@ -1,0 +1,39 @@
+package dev.warren.system.page;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.BrowserType.LaunchOptions;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Playwright.CreateOptions;
+import dev.warren.local.TestTool;
+import dev.warren.system.rig.ServiceProcess;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine's own Chromium, without a window, driven by the Node.js that comes with Playwright: none of the machine's is needed, and
+ * no browser is fetched. It starts with the first visit and ends with this JVM. For one thread at a time.
+ */
+final class Chromium {
+
+    /** Without a graphics card it would imitate one, which costs more than all that the page does. */
+    private static final List<String> DRAWING_PLAINLY = List.of("--disable-gpu", "--disable-software-rasterizer");
+
+    private static @Nullable Browser browser;
+
+    private Chromium() {}
+
+    /** Somebody opens the page of a front door. Without a browser the test is left out. */
+    static synchronized Visit visit(ServiceProcess door, NewContextOptions options) {
+        if (browser == null) {
+            Path program = TestTool.CHROMIUM.orLeaveOut();
+            var driver = Playwright.create(new CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+            Runtime.getRuntime().addShutdownHook(new Thread(driver::close));
+            browser = driver.chromium()
+                    .launch(new LaunchOptions().setExecutablePath(program).setArgs(DRAWING_PLAINLY));
+        }
+        return new Visit(browser.newContext(options), "http://127.0.0.1:" + door.port() + "/");
+    }
+}
