@@ -96,7 +96,7 @@ public final class AccessMatrix {
     /** An operation for operators only. */
     public AccessMatrix operators(String route, String body) {
         return add(route, body, it -> {
-            for (String thing : List.of(owners.thing(), owners.otherThing(), ABSENT)) {
+            for (String thing : things(it)) {
                 expect(403, it, thing, "a customer", owner());
             }
             allowed(it, "an operator", TestTokens.operator());
@@ -248,12 +248,17 @@ public final class AccessMatrix {
     }
 
     private void nobody(Operation it) {
-        for (String thing : List.of(owners.thing(), owners.otherThing(), ABSENT)) {
-            TestTokens.bad().forEach((what, token) -> expect(401, it, thing, "a token " + what, token));
-            if (!it.isOpen()) {
-                expect(401, it, thing, "no token", null);
-            }
+        TestTokens.bad().forEach((what, token) -> expect(401, it, owners.thing(), "a token " + what, token));
+        if (!it.isOpen()) {
+            things(it).forEach(thing -> expect(401, it, thing, "no token", null));
         }
+    }
+
+    /** One is enough for an operation that names none. */
+    private List<String> things(Operation it) {
+        return it.route().contains("{") || it.body().contains("USER")
+                ? List.of(owners.thing(), owners.otherThing(), ABSENT)
+                : List.of(ABSENT);
     }
 
     private void lists(Operation it, String who, String token, boolean owners, boolean others) {

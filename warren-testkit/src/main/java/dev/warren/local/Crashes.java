@@ -3,7 +3,6 @@ package dev.warren.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -32,10 +31,8 @@ public final class Crashes {
      */
     public static void atEveryBoundary(Class<?> program, String... arguments) throws IOException, InterruptedException {
         for (String boundary : BOUNDARIES) {
-            var command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dwarren.fail-point=" + boundary));
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
+            var command = Jvm.brief(
+                    "-Dwarren.fail-point=" + boundary, "-cp", System.getProperty("java.class.path"), program.getName());
             command.addAll(List.of(arguments));
             Path log =
                     Files.createDirectories(Path.of("target", "crashes")).resolve(boundary.replace(':', '-') + ".log");

@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 
 /** The manual leads somewhere, stays short, and names what there is. */
 class ManualTest {
 
+    private static final CommandLine WARREN = Warren.commandLine();
     private static final Path PROJECT = Path.of("../..");
     private static final Map<String, Integer> MOST_LINES =
             Map.of("README.md", 120, "CONTRIBUTING.md", 50, "CHANGELOG.md", 10);
@@ -66,9 +68,8 @@ class ManualTest {
     @ParameterizedTest
     @MethodSource("pages")
     void its_commands_and_their_options_exist(String page) throws IOException {
-        var warren = Warren.commandLine();
         for (String line : found("\\./warren ([a-z].*?)(?:[`#|)>\n]|[.,;:]\\s)", text(page))) {
-            var command = warren;
+            var command = WARREN;
             for (String word : line.strip().split(" +", -1)) {
                 if (word.startsWith("--")) {
                     assertThat(command.getCommandSpec().optionsMap().keySet())
@@ -86,7 +87,7 @@ class ManualTest {
     void the_page_of_commands_is_their_help() throws IOException {
         assertThat(text("docs/commands.md"))
                 .as("run ./warren documents")
-                .isEqualTo(CommandsPage.text(Warren.commandLine().getCommandSpec()));
+                .isEqualTo(CommandsPage.text(WARREN.getCommandSpec()));
     }
 
     @Test

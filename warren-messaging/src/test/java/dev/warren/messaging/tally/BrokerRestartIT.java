@@ -10,9 +10,6 @@ import dev.warren.messaging.journal.Entry;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -101,14 +98,12 @@ class BrokerRestartIT {
     @Test
     @Timeout(90)
     void a_broker_that_takes_no_messages_keeps_nobody_from_commands_nor_from_stopping() throws Exception {
-        Path alarm = node.folder().resolve("advanced.config");
         try (var world = new TallyWorld(node)) {
             try (var service = world.service().start().awaitWorking()) {
-                node.kill();
-                // So little memory that the broker is alarmed from its start.
-                Files.writeString(alarm, "[{rabbit, [{vm_memory_high_watermark, {absolute, 1}}]}].");
-                node.start(INSTALLATION);
-                await().atMost(Duration.ofSeconds(30)).until(() -> service.runtime.listenerTrouble() == null);
+                allowMemory("1");
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() ->
+                                node.admin().get("nodes").at("/0/mem_alarm").asBoolean());
                 world.command(service, tallies[0], 1);
                 await().until(() -> !service.runtime.isPublishing());
                 for (int i = 0; i < 50; i++) {
@@ -116,17 +111,15 @@ class BrokerRestartIT {
                 }
             }
             assertThat(world.books.outbox()).isEqualTo(51);
-            restartWithout(alarm);
+            allowMemory("2GB");
             try (var next = world.service().start()) {
                 world.awaitAccountsInOrder();
             }
         }
     }
 
-    private static void restartWithout(Path alarm) throws IOException {
-        node.kill();
-        Files.delete(alarm);
-        node.start(INSTALLATION);
+    private static void allowMemory(String bytes) {
+        node.control(INSTALLATION, "set_vm_memory_high_watermark", "absolute", bytes);
     }
 
     /** Asks before, during and after. */

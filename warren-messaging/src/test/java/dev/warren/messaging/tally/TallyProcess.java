@@ -1,6 +1,6 @@
 package dev.warren.messaging.tally;
 
-import dev.warren.local.Place;
+import dev.warren.local.Jvm;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.tally.TallyService.Setup;
 import java.io.IOException;
@@ -40,10 +40,7 @@ final class TallyProcess implements AutoCloseable {
     }
 
     static TallyProcess start(Surroundings surroundings, String... options) {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
-        command.addAll(Place.flags());
+        var command = Jvm.brief("-Xmx128m");
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), TallyProcess.class.getName()));
         command.addAll(Stream.of(

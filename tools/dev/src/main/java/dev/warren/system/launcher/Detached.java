@@ -54,13 +54,6 @@ final class Detached {
         }
     }
 
-    /** The JVM that this one runs on, with these arguments. */
-    static List<String> java(List<String> arguments) {
-        List<String> program = new ArrayList<>(arguments);
-        program.addFirst(Path.of(System.getProperty("java.home"), "bin/java").toString());
-        return program;
-    }
-
     /** The last lines of a log, indented, for an error message; of a service that refused its settings only what it said of them. */
     static String logTail(Path log) {
         try {

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
 import dev.warren.local.Certificates;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.MailSink;
 import dev.warren.local.Ports;
@@ -61,7 +62,7 @@ public record MailPart(Home home) {
                 Integer.toString(smtpPort),
                 Integer.toString(httpPort)));
         tls.ifPresent(certificates -> arguments.add(certificates.folder().toString()));
-        RunningProcess process = Detached.start(Detached.java(arguments), Path.of("."), Map.of(), log);
+        RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         Await.until(START, () -> !process.isAlive() || (Ports.answers(smtpPort) && Ports.answers(httpPort)));
         if (!process.isAlive() || !Ports.answers(httpPort)) {
             process.stop(Duration.ZERO);

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
@@ -81,7 +82,7 @@ public final class ServicePart {
         if (state.tls()) {
             flags.add("@" + home.certificates().jvmOptions());
         }
-        return Detached.java(arguments(program, program.copied(), instance.isFirst(), flags));
+        return Jvm.command(arguments(program, program.copied(), instance.isFirst(), flags));
     }
 
     /** A service's own command, in which {@code java} is ours: the machine's may be too old. */

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
@@ -70,7 +71,7 @@ record StripePart(Home home) {
             arguments.addFirst("@" + home.certificates().jvmOptions());
         }
         Path log = home.log("stripe");
-        RunningProcess process = Detached.start(Detached.java(arguments), Path.of("."), Map.of(), log);
+        RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         PrivateFile.writeJson(folder().resolve("process.json"), process);
         if (!Await.until(PATIENCE, () -> !process.isAlive() || Ports.answers(URL.getPort())) || !process.isAlive()) {
             stop(process);

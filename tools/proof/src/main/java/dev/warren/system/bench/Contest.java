@@ -10,6 +10,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.local.Await;
 import dev.warren.local.DatabaseRole;
 import dev.warren.local.Folders;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.Ports;
@@ -190,8 +191,7 @@ final class Contest implements AutoCloseable {
         private Process start(DatabaseRole role) throws IOException {
             var admin = broker.admin();
             var builder = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
+                            Jvm.JAVA,
                             "-Xmx512m",
                             "--enable-native-access=ALL-UNNAMED",
                             "-jar",

@@ -2,13 +2,13 @@ package dev.warren.system.bench;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Certificates;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.RabbitAdmin;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ record PerfTest(Subject subject, Duration lasting) {
 
     private Process start() throws IOException {
         var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Jvm.JAVA);
         Certificates.ofThisJvm().ifPresent(its -> command.add("@" + its.jvmOptions()));
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));

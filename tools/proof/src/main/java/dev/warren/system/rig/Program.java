@@ -1,10 +1,10 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.BuiltJar;
+import dev.warren.local.Jvm;
 import dev.warren.system.launcher.ServicePart;
 import dev.warren.system.topology.DescribedService;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -18,12 +18,8 @@ record Program(String service, Function<List<String>, ProcessBuilder> with) {
     /** Copied once: what is built meanwhile is for the next rig. */
     static Program of(String service, BuiltJar built, boolean isFirst) {
         Path jar = built.copied();
-        return new Program(service, flags -> {
-            var command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-            command.addAll(ServicePart.arguments(built, jar, isFirst, flags));
-            return new ProcessBuilder(command);
-        });
+        return new Program(
+                service, flags -> new ProcessBuilder(Jvm.command(ServicePart.arguments(built, jar, isFirst, flags))));
     }
 
     static Program of(DescribedService guest, Path copies) {

@@ -292,7 +292,7 @@ public final class Rig implements AutoCloseable {
                 .collect(Collectors.toMap(ServiceProcess::instance, part));
     }
 
-    /** Stops everything; the services gracefully, if they still run. What it has written stays in its folder. */
+    /** Ends everything at once: nobody goes on with its data. What it has written stays in its folder. */
     @Override
     public void close() {
         end();
@@ -302,7 +302,7 @@ public final class Rig implements AutoCloseable {
     private synchronized void end() {
         if (!ended) {
             ended = true;
-            Together.run(everybody().<Runnable>map(service -> service::close));
+            Together.run(everybody().<Runnable>map(service -> service::abandon));
             mailGate.close();
             stripe.close();
             mails.close();

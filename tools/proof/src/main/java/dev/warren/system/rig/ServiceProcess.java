@@ -1,8 +1,8 @@
 package dev.warren.system.rig;
 
 import dev.warren.local.Await;
+import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
-import dev.warren.local.Place;
 import dev.warren.local.Ports;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Site.Extras;
@@ -103,7 +103,7 @@ public final class ServiceProcess implements AutoCloseable {
             throw new LocalException("STILL_RUNNING", name + " runs as process " + pid() + "; stop or kill it first");
         }
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:ErrorFile=" + log + ".crash"));
-        flags.addAll(Place.flags());
+        flags.addAll(Jvm.place());
         flags.addAll(extras.jvmFlags());
         var builder = program.with()
                 .apply(flags)
@@ -211,6 +211,13 @@ public final class ServiceProcess implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new LocalException("INTERRUPTED", "interrupted while " + name + " was ending", e);
         }
+    }
+
+    /** Ends the process at once, and starts none any more. */
+    synchronized void abandon() {
+        closed = true;
+        process.ifPresent(it -> it.destroyForcibly().onExit().join());
+        close();
     }
 
     /** Asks the process to stop, ends it by force when it does not, and starts none any more. */

@@ -1,6 +1,7 @@
 package dev.warren.examples.points;
 
 import dev.warren.local.Await;
+import dev.warren.local.Jvm;
 import dev.warren.local.Ports;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
@@ -38,14 +39,7 @@ final class PointsProcess implements AutoCloseable {
         this.rig = rig;
         guest = Guest.on(rig, POINTS);
         Path log = Files.createDirectories(Path.of("target", "points")).resolve("points-service.log");
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classPath(),
-                        PointsProcess.class.getName())
+        var builder = new ProcessBuilder(Jvm.brief("-Xmx128m", "-cp", classPath(), PointsProcess.class.getName()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putAll(settings());

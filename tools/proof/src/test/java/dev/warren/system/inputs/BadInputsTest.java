@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** That the inputs are what they are taken for. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadInputsTest {
 
     private static final int MANY = 5_200;

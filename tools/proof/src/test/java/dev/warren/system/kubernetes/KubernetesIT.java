@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.BuiltJar;
 import dev.warren.local.Command;
+import dev.warren.local.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Participant;
 import dev.warren.system.NeedsNoSystem;
@@ -204,7 +205,7 @@ class KubernetesIT {
         database.settings().forEach((setting, value) -> environment.put(Settings.variable(setting), value));
         Path jar = new BuiltJar(PROJECT, programs, "user-service").copied();
 
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String java = Jvm.JAVA;
         var migrated = new Command(List.of(java, "-jar", jar.toString()), environment).run();
 
         assertThat(migrated.succeeded()).as(migrated.tail()).isTrue();

@@ -1,8 +1,7 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Place;
+import dev.warren.local.Jvm;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** What the script {@code warren} starts. */
@@ -12,17 +11,12 @@ final class Script {
 
     /** A command for the project in that folder, which nobody's environment has a say in. */
     static ProcessBuilder warren(Path project, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
-        command.addAll(Place.flags());
-        command.addAll(List.of(
+        List<String> command = Jvm.brief(
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dwarren.home=" + project,
                 "-Dlogback.configurationFile=launcher-logback.xml",
                 "-jar",
-                Path.of("target/proof.jar").toAbsolutePath().toString()));
+                Path.of("target/proof.jar").toAbsolutePath().toString());
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("WARREN_"));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.local.Jvm;
 import dev.warren.local.OnRealParts;
 import dev.warren.local.Ports;
 import dev.warren.local.Secrets;
@@ -19,7 +20,6 @@ import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,14 +32,12 @@ import org.junit.jupiter.api.Test;
 @OnRealParts
 class PointsServiceIT {
 
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String JAR = "../points-service/target/points-service.jar";
     private static final String CONFIRMED = "order.confirmed.v1";
 
     @Test
     void it_prints_its_definitions_starts_and_gives_points(TestDatabase tables, TestVhost vhost) throws Exception {
-        try (var printed = new ProcessBuilder(JAVA, "-cp", JAR, "com.acme.points.Topology")
+        try (var printed = new ProcessBuilder(Jvm.JAVA, "-cp", JAR, "com.acme.points.Topology")
                 .start()
                 .getInputStream()) {
             vhost.admin()
@@ -49,7 +47,8 @@ class PointsServiceIT {
         String password = Secrets.newPassword();
         vhost.admin().putUser("points-service", password, "management");
         var order = confirm(vhost);
-        var builder = new ProcessBuilder(JAVA, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", JAR)
+        var builder = new ProcessBuilder(
+                        Jvm.JAVA, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", JAR)
                 .redirectErrorStream(true)
                 .redirectOutput(new File("target/points-service.log"));
         builder.environment()
