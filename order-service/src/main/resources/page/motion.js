@@ -13,7 +13,7 @@ const RADIUS = 4.5;
 
 /**
  * Orders as dots that go from step to step, slower than they do: an order takes milliseconds. One of which nothing is heard waits before
- * its next step. Draws only what `sample` chooses, and nothing while it is paused or not seen.
+ * its next step. Draws only what `sample` chooses, and nothing while it is paused or not seen, or all of them wait.
  */
 export function motion(map) {
   const context = map.canvas.getContext("2d");
@@ -70,6 +70,7 @@ export function motion(map) {
       begin(order, { from: "placed", to: "credit", heard: [], tone: "info" });
     } else if (dot) {
       dot.heard.push(place);
+      start();
     }
   }
 
@@ -186,7 +187,8 @@ export function motion(map) {
       }
     });
     draw();
-    frame = dots.size > 0 && !isPaused ? requestAnimationFrame(step) : 0;
+    const moves = [...dots.values()].some((dot) => dot.rested <= WAITS_AFTER_MILLIS);
+    frame = moves && !isPaused ? requestAnimationFrame(step) : 0;
   }
 
   function start() {

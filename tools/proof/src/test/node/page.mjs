@@ -251,3 +251,30 @@ test("leaving the tour ends the outage of its steps, and no other", async () => 
     assert.deepEqual(switches, { latency: "5ms", outage });
   }
 });
+
+test("nothing is drawn while every order waits, and it goes on with the answer", async () => {
+  const nothing = () => {};
+  const box = { getBoundingClientRect: () => ({ left: 0, right: 1, top: 0, bottom: 1, width: 1, height: 1 }) };
+  const frames = [];
+  Object.assign(globalThis, {
+    document: { createElement: () => ({ style: {} }), body: { append: nothing } },
+    getComputedStyle: () => ({}), addEventListener: nothing, matchMedia: () => ({ addEventListener: nothing }), devicePixelRatio: 1,
+    ResizeObserver: class { observe() {} },
+    requestAnimationFrame: (step) => frames.push(step),
+  });
+  const { motion } = await import("./page-under-test/motion.js");
+  const dots = motion({ element: box, step: () => box, canvas: { getContext: () => new Proxy({}, { get: () => nothing }) } });
+  const framesUntilRest = () => {
+    let drawn = 0;
+    for (const start = performance.now(); frames.length > 0 && drawn < 1_000; ) {
+      frames.pop()(start + 50 * ++drawn);
+    }
+    return drawn;
+  };
+
+  for (const type of ["order.placed.v2", "user.credit-reserved.v1"]) {
+    dots.hear(event(type, "019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071", 0));
+    const drawn = framesUntilRest();
+    assert.ok(drawn > 40 && drawn < 100, `${drawn} frames after ${type}`);
+  }
+});
