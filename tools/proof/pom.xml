@@ -13,6 +13,7 @@
     <description>What proves the promises: the whole measured, hurt, simulated and tested end to end. Its jar is the program that ./warren runs.</description>
 
     <properties>
+        <test.units>concurrent</test.units>
         <!-- Most share one running system. -->
         <test.classes>same_thread</test.classes>
         <test.threads>6</test.threads>

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -256,7 +257,7 @@ public final class AccessMatrix {
 
     /** One is enough for an operation that names none. */
     private List<String> things(Operation it) {
-        return it.route().contains("{") || it.body().contains("USER")
+        return it.route().contains("{") || Objects.toString(it.body(), "").contains("USER")
                 ? List.of(owners.thing(), owners.otherThing(), ABSENT)
                 : List.of(ABSENT);
     }

@@ -13,7 +13,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * a time, as a third system would be too much for a small machine.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("a second system")
+@ResourceLock(BesideTheSharedRig.LOCK)
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-public @interface BesideTheSharedRig {}
+public @interface BesideTheSharedRig {
+
+    /** Also for a class of the others that measures time: no second system works while it holds this. */
+    String LOCK = "a second system";
+}

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Channel;
 import dev.warren.local.Await;
+import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.inputs.BadMessages.BadMessage;
 import dev.warren.system.inputs.BadRequests.BadRequest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.LAST_BUT_ONE)
+@ResourceLock(BesideTheSharedRig.LOCK)
 class BadInputsIT {
 
     private static final Logger log = LoggerFactory.getLogger(BadInputsIT.class);

@@ -33,7 +33,7 @@ class BehindProxyIT {
     void the_page_shows_what_happens_and_places_orders(String path, String service) {
         var door = system.service("order-service");
         try (var nginx = new Nginx("location %s { proxy_pass %s; }".formatted(path, service), door.port());
-                var visit = Chromium.visit(door, new NewContextOptions().setViewportSize(1400, 900))) {
+                var visit = Chromium.visit(door, Chromium.calmDesktop())) {
             visit.page().navigate(nginx.uri() + path);
 
             visit.sees("connection", "Live since");

@@ -5,10 +5,10 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Playwright.CreateOptions;
+import com.microsoft.playwright.options.ReducedMotion;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.ServiceProcess;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Chromium {
 
-    /** Without a graphics card it would imitate one, which costs more than all that the page does. */
-    private static final List<String> DRAWING_PLAINLY = List.of("--disable-gpu", "--disable-software-rasterizer");
-
     private static @Nullable Browser browser;
 
     private Chromium() {}
+
+    /** A desktop on which the dots stand still: they take a third of a processor while they move. */
+    static NewContextOptions calmDesktop() {
+        return new NewContextOptions().setViewportSize(1400, 900).setReducedMotion(ReducedMotion.REDUCE);
+    }
 
     /** Somebody opens the page of a front door. Without a browser the test is left out. */
     static synchronized Visit visit(ServiceProcess door, NewContextOptions options) {
@@ -31,8 +33,7 @@ final class Chromium {
             Path program = TestTool.CHROMIUM.orLeaveOut();
             var driver = Playwright.create(new CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
             Runtime.getRuntime().addShutdownHook(new Thread(driver::close));
-            browser = driver.chromium()
-                    .launch(new LaunchOptions().setExecutablePath(program).setArgs(DRAWING_PLAINLY));
+            browser = driver.chromium().launch(new LaunchOptions().setExecutablePath(program));
         }
         return new Visit(browser.newContext(options), "http://127.0.0.1:" + door.port() + "/");
     }

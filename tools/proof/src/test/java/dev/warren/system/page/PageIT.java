@@ -43,7 +43,7 @@ class PageIT {
 
     @BeforeEach
     void open() {
-        visit = Chromium.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
+        visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop());
         visit.sees("connection", "Live since");
     }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.microsoft.playwright.Browser.NewContextOptions;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.warren.local.ReceivedMail;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
@@ -69,9 +67,7 @@ class StripeShopIT {
         restart(new Site.Extras(List.of(), settings));
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
-        visit = Chromium.visit(
-                rig.service("order-service"),
-                new NewContextOptions().setViewportSize(1400, 900).setReducedMotion(ReducedMotion.REDUCE));
+        visit = Chromium.visit(rig.service("order-service"), Chromium.calmDesktop());
     }
 
     @AfterAll

@@ -10,17 +10,29 @@ import org.slf4j.LoggerFactory;
 /** Keeps the services quiet while everything goes wrong that can. */
 final class Silence implements BeforeAllCallback, AfterAllCallback {
 
-    private final Logger services = (Logger) LoggerFactory.getLogger("dev.warren");
-    private Level before;
+    private static final Logger SERVICES = (Logger) LoggerFactory.getLogger("dev.warren");
+
+    /** Classes run at once. */
+    private static int silent;
+
+    private static Level before;
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        before = services.getLevel();
-        services.setLevel(Level.OFF);
+        synchronized (Silence.class) {
+            if (silent++ == 0) {
+                before = SERVICES.getLevel();
+                SERVICES.setLevel(Level.OFF);
+            }
+        }
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        services.setLevel(before);
+        synchronized (Silence.class) {
+            if (--silent == 0) {
+                SERVICES.setLevel(before);
+            }
+        }
     }
 }
