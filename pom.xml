@@ -60,8 +60,6 @@
         <test.heap>512m</test.heap>
         <!-- Other digits, another i and a summer in December: what depends on the machine's language or place shows here. -->
         <test.place>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Duser.timezone=Pacific/Chatham</test.place>
-        <!-- Test JVMs spend their lives loading classes; the services' own processes verify the same ones. -->
-        <test.jvm>-XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
         <!-- Of unit tests. Most end before it pays to compile in full. -->
         <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
         <!-- How the classes of its unit tests and of its integration tests run: at once, or one after the other (same_thread). -->
@@ -486,7 +484,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx${test.heap} ${test.place} ${test.jvm} ${test.compiler}</argLine>
+                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC ${test.compiler} -XX:+EnableDynamicAgentLoading</argLine>
                         <properties>
                             <configurationParameters>
                                 junit.jupiter.execution.parallel.enabled = true
@@ -507,7 +505,7 @@
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-                        <argLine>-Xmx${test.heap} ${test.place} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</argLine>
                         <properties>
                             <!-- Integration tests mostly wait: classes share the time, the tests of a class take turns. Long ones come first, by @Order. -->
                             <configurationParameters>

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -97,7 +96,7 @@ public final class AccessMatrix {
     /** An operation for operators only. */
     public AccessMatrix operators(String route, String body) {
         return add(route, body, it -> {
-            for (String thing : things(it)) {
+            for (String thing : List.of(owners.thing(), owners.otherThing(), ABSENT)) {
                 expect(403, it, thing, "a customer", owner());
             }
             allowed(it, "an operator", TestTokens.operator());
@@ -249,17 +248,12 @@ public final class AccessMatrix {
     }
 
     private void nobody(Operation it) {
-        TestTokens.bad().forEach((what, token) -> expect(401, it, owners.thing(), "a token " + what, token));
-        if (!it.isOpen()) {
-            things(it).forEach(thing -> expect(401, it, thing, "no token", null));
+        for (String thing : List.of(owners.thing(), owners.otherThing(), ABSENT)) {
+            TestTokens.bad().forEach((what, token) -> expect(401, it, thing, "a token " + what, token));
+            if (!it.isOpen()) {
+                expect(401, it, thing, "no token", null);
+            }
         }
-    }
-
-    /** One is enough for an operation that names none. */
-    private List<String> things(Operation it) {
-        return it.route().contains("{") || Objects.toString(it.body(), "").contains("USER")
-                ? List.of(owners.thing(), owners.otherThing(), ABSENT)
-                : List.of(ABSENT);
     }
 
     private void lists(Operation it, String who, String token, boolean owners, boolean others) {

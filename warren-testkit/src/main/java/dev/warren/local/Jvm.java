@@ -11,12 +11,8 @@ public final class Jvm {
     public static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    /** It ends before it pays to compile in full, and the JVM of its test or a real service has the same classes. */
-    private static final List<String> BRIEF = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+    /** It ends before it pays to compile in full. */
+    private static final List<String> BRIEF = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private Jvm() {}
 

@@ -19,15 +19,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Here and not in the test kit's own module, as all others wait for that one. */
 @NeedsNoSystem
-@TestMethodOrder(OrderAnnotation.class)
 class RabbitNodeIT {
     private static RabbitInstallation installation;
     private static RabbitNode running;
@@ -42,25 +38,28 @@ class RabbitNodeIT {
         running = TestBroker.ownNode();
     }
 
-    /** What outlives a crash is for the engine's tests to prove. */
     @Test
-    @Order(Integer.MAX_VALUE)
-    void it_leaves_nothing_however_it_ends_and_goes_on_with_its_data() throws Exception {
-        publish(running, "orders", "quorum", "survivor");
-        assertThat(running.stop()).isTrue();
-        assertNothingIsLeftOf(running);
-
-        // Whoever has lost the password gives it another.
-        Path state = running.folder().resolve("node.json");
-        Files.writeString(state, Files.readString(state).replace(running.admin().password(), "another"));
-        RabbitNode again = RabbitNode.in(running.folder(), "warren").start(installation);
+    void a_confirmed_message_outlives_stops_and_crashes() throws Exception {
+        RabbitNode node = RabbitNode.in(folder, "warren").start(installation);
         try {
-            assertThat(again.admin().password()).isEqualTo("another");
-            assertThat(take(again, "orders")).isEqualTo("survivor");
+            publish(node, "orders", "quorum", "survivor");
+            assertThat(node.stop()).isTrue();
+            assertNothingIsLeftOf(node);
+
+            node.start(installation);
+            node.kill();
+            assertNothingIsLeftOf(node);
+
+            // Whoever has lost the password gives it another.
+            Path state = folder.resolve("node.json");
+            Files.writeString(
+                    state, Files.readString(state).replace(node.admin().password(), "another"));
+            node = RabbitNode.in(folder, "warren").start(installation);
+            assertThat(node.admin().password()).isEqualTo("another");
+            assertThat(take(node, "orders")).isEqualTo("survivor");
         } finally {
-            again.kill();
+            node.kill();
         }
-        assertNothingIsLeftOf(again);
     }
 
     @Test

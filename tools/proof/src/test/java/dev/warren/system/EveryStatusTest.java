@@ -9,25 +9,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the compiler does not name when the saga gets another status: words, and what judges the saga from outside. */
 class EveryStatusTest {
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "order-service/src/main/resources/page/journey.js",
-                "tools/dev/src/main/java/dev/warren/system/check/SagaTable.java"
-            })
-    void whoever_tells_orders_apart_by_their_status_knows_them_all(String file) throws IOException {
-        assertThat(Files.readString(Path.of("../..", file)))
-                .contains(Arrays.stream(OrderStatus.values())
-                        .filter(OrderStatus::isOpen)
-                        .map(OrderStatus::name)
-                        .toList());
+    private static final List<String> STATUSES =
+            Arrays.stream(OrderStatus.values()).map(OrderStatus::name).toList();
+
+    @Test
+    void the_page_has_words_for_every_status() throws IOException {
+        Path page = Path.of("../../order-service/src/main/resources/page");
+        assertThat(Files.readString(page.resolve("journey.js")) + Files.readString(page.resolve("order-words.js")))
+                .contains(STATUSES);
+    }
+
+    @Test
+    void the_checker_knows_every_status() {
+        assertThat(Path.of("../dev/src/main/java/dev/warren/system/check/SagaTable.java"))
+                .content()
+                .contains(STATUSES);
     }
 
     @Test

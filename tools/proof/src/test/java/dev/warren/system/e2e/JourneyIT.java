@@ -55,7 +55,7 @@ class JourneyIT extends Journeys {
         var load = new Load(rig.edge("order-service"));
         var accepted = new ArrayList<String>();
         for (ServiceProcess service : rig.services()) {
-            var placing = load.begin(100, 8).awaitAccepted(30);
+            var placing = load.begin(200, 8).awaitAccepted(100);
             Stops.inTime(service);
             service.launch();
             service.awaitReady();
