@@ -19,6 +19,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
+import dev.warren.system.text.Progress;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.text.DecimalFormat;
@@ -27,6 +28,8 @@ import java.text.NumberFormat;
 import java.text.SimpleDateFormat;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
 
 /** The arrows between the modules: services → warren-micronaut → messaging → warren-messaging, services → events-schema, tools → everything. Between packages, too, they never go in a circle. */
 @AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
@@ -145,6 +148,14 @@ class ArchitectureTest {
             .callConstructor(DecimalFormat.class, String.class)
             .orShould()
             .callConstructor(SimpleDateFormat.class, String.class);
+
+    /** Any other draws itself into pipes and files, too, with colours. */
+    @ArchTest
+    static final ArchRule progress_is_shown_on_a_terminal_only = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Progress.class)
+            .should()
+            .callConstructorWhere(target(owner(type(ProgressBar.class).or(type(ProgressBarBuilder.class)))));
 
     /** But for the simulated provider, whose slowness is what it is for. */
     @ArchTest

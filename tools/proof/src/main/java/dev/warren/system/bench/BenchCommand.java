@@ -5,6 +5,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Site;
+import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ public final class BenchCommand extends WritingCommand {
         @Override
         public synchronized void begins(String what, int steps) {
             close();
-            bar = Optional.of(new ProgressBar(what, steps));
+            bar = Optional.of(Progress.of(what, steps).build());
         }
 
         @Override

@@ -6,13 +6,13 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
+import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,7 +67,7 @@ public final class ChaosCommand extends WritingCommand {
                 plan.lasts().toSeconds(),
                 home.project().relativize(folder.path()));
         Outcome outcome;
-        try (var bar = new ProgressBar("chaos", plan.orders());
+        try (var bar = Progress.of("chaos", plan.orders()).build();
                 var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests)
                         .withStripe(stripe))) {
             bar.setExtraMessage("starting");

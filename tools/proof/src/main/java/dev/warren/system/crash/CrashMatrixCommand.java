@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
+import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,7 +56,7 @@ public final class CrashMatrixCommand extends WritingCommand {
                 .withStripe(stripe);
         Result result;
         try (var rig = Rig.at(site);
-                var bar = new ProgressBar("crashes", matrix.crashes())) {
+                var bar = Progress.of("crashes", matrix.crashes()).build()) {
             result = matrix.run(rig, folder.resolve("history.jsonl"), crash -> {
                 bar.setExtraMessage(crash.toString());
                 bar.step();

@@ -3,8 +3,8 @@ package dev.warren.system.simulation;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.warren.system.launcher.WritingCommand;
+import dev.warren.system.text.Progress;
 import java.io.PrintWriter;
-import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -35,7 +35,7 @@ public final class SimulateCommand extends WritingCommand {
         long chosen = seed == null ? System.nanoTime() & Integer.MAX_VALUE : seed;
         int several = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
         Simulation.Outcome outcome;
-        try (var bar = new ProgressBar("simulating", orders)) {
+        try (var bar = Progress.of("simulating", orders).build()) {
             outcome = new Simulation(stripe ? SimulatedStripe.PARTS : new Parts())
                     .run(orders, chosen, several, bar::stepTo);
         }

@@ -7,12 +7,11 @@ import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
+import dev.warren.system.text.Progress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import me.tongfei.progressbar.DelegatingProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBarBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -45,10 +44,8 @@ class ChaosIT {
         var folder = RunFolder.emptied(Path.of("target", "chaos"));
         folder.write(plan);
         try (var rig = Rig.at(site);
-                var silent = new ProgressBarBuilder()
-                        .setConsumer(new DelegatingProgressBarConsumer(line -> {}))
-                        .build()) {
-            Outcome outcome = new ChaosRun(plan, rig.start(), folder, silent).run();
+                var bar = Progress.of("chaos", plan.orders()).build()) {
+            Outcome outcome = new ChaosRun(plan, rig.start(), folder, bar).run();
             folder.write(outcome);
             System.out.println(new Report(outcome).timeline().collect(Collectors.joining("\n")) + "\n" + outcome);
 
