@@ -12,13 +12,15 @@ record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider
     record Advice(String waitsFor, String step, boolean resendHelps) {}
 
     Advice of(Wait wait) {
-        String service = wait.service;
-        if (service == null) {
-            return wait == Wait.CUSTOMER
-                    ? new Advice(
-                            "the customer", "ask them to authenticate, or to choose another card, in the shop", false)
-                    : new Advice("the customer's bank", "none: a debit takes days", false);
-        }
+        return switch (wait) {
+            case CUSTOMER ->
+                new Advice(wait.whom, "ask them to authenticate, or to choose another card, in the shop", false);
+            case BANK -> new Advice(wait.whom, "none: a debit takes days", false);
+            default -> ofService(wait.whom, wait);
+        };
+    }
+
+    private Advice ofService(String service, Wait wait) {
         if (!"up".equals(messaging.condition().get("broker"))) {
             return new Advice("the broker", "see to it: ./warren status", false);
         }

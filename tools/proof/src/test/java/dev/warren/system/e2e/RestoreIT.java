@@ -163,7 +163,7 @@ class RestoreIT {
 
     private static void resend() throws Exception {
         for (String order : ask("order-service", """
-                select id from orders where status in ('PLACED', 'CREDIT_RESERVED') or outstanding <> 'NOTHING'""")) {
+                select id from orders where deadline is not null or outstanding <> 'NOTHING'""")) {
             // 409: it has come to its end meanwhile.
             assertThat(rig.edge("order-service")
                             .post("/orders/" + order + "/resend")
