@@ -75,13 +75,17 @@ final class Facts {
     /** The same of any aggregate; only orders have operators who wish so. */
     List<Event> stepsOf(Aggregate aggregate) {
         List<Event> life = lives.getOrDefault(aggregate, List.of());
-        if (!resent.contains(aggregate.id()) || !aggregate.noun().equals("order")) {
+        boolean mayRepeat = evidence.limits().unseenResends() || resent.contains(aggregate.id());
+        if (!mayRepeat || !aggregate.noun().equals("order")) {
             return life;
         }
-        var said = new HashSet<String>();
-        return life.stream()
-                .filter(event -> said.add(event.type()) || event.cause() != null)
-                .toList();
+        var steps = new ArrayList<Event>();
+        for (Event event : life) {
+            if (!SagaTable.isResent(event, steps)) {
+                steps.add(event);
+            }
+        }
+        return steps;
     }
 
     /** When, or whether, the order said so. */

@@ -1,8 +1,10 @@
 package dev.warren.system.check;
 
+import dev.warren.system.check.Traffic.Event;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -112,6 +114,22 @@ final class SagaTable {
             Set.of(CAPTURED, REFUNDED));
 
     private SagaTable() {}
+
+    /**
+     * Whether an order that has made these steps would say that at an operator's wish: its last step again if that is to be answered, and after a
+     * cancellation its request for the payment.
+     */
+    static boolean isResent(Event event, List<Event> steps) {
+        if (event.cause() != null || steps.isEmpty() || steps.getLast().type().equals(CONFIRMED)) {
+            return false;
+        }
+        Event last = steps.getLast();
+        return event.type().equals(last.type())
+                ? Objects.equals(event.reason(), last.reason())
+                : last.type().equals(CANCELLED)
+                        && event.type().equals(REQUESTED)
+                        && steps.stream().anyMatch(step -> step.type().equals(REQUESTED));
+    }
 
     /** Where an order is that has said that last. */
     static Optional<Stage> after(String type) {

@@ -11,6 +11,8 @@ import dev.warren.system.check.Traffic.Poison;
 import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What looks wrong and is not: the checker cries only when something is broken. */
 class BenefitOfTheDoubtTest {
@@ -109,19 +111,71 @@ class BenefitOfTheDoubtTest {
                 .containsOnly(Invariant.I3, Invariant.I4);
     }
 
-    private void sayTheCancellationAgain() {
-        Event cancelled = first(
-                run.events,
-                event -> event.type().equals("order.cancelled.v1")
-                        && event.subject().equals(refused.id()));
-        Event again = with(with(with(cancelled, "id", UUID.randomUUID()), "sequence", 3L), "cause", null);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CANCELLED | order.placed.v2            | order.placed.v2            | true
+            CANCELLED | order.payment-requested.v1 | order.payment-requested.v1 | true
+            CANCELLED | order.cancelled.v1         | order.cancelled.v1         | true
+            CANCELLED | order.payment-requested.v1 | order.cancelled.v1         | true
+            CANCELLED | order.placed.v2            | order.payment-requested.v1 | false
+            CONFIRMED | order.confirmed.v1         | order.confirmed.v1         | false
+            CONFIRMED | order.payment-requested.v1 | order.confirmed.v1         | false
+            """)
+    void where_people_operate_an_order_may_repeat_what_a_resend_would(
+            String status, String type, String after, boolean isFine) {
+        sayAgain(first(run.orders, it -> it.status().equals(status)), type, after);
+        assertThat(Checker.check(run.evidence())).as("where nobody operates").isNotEmpty();
+
+        run.limits = run.limits.withUnseenResends();
+        assertThat(Checker.check(run.evidence()).isEmpty()).isEqualTo(isFine);
+    }
+
+    @Test
+    void no_resend_explains_a_cancellation_for_another_reason() {
+        run.limits = run.limits.withUnseenResends();
+        Event again = sayTheCancellationAgain();
+        change(run.events, again::equals, it -> with(it, "reason", "BY_CUSTOMER"));
+        assertThat(Checker.check(run.evidence()))
+                .extracting(Violation::invariant)
+                .containsOnly(Invariant.I3, Invariant.I4);
+    }
+
+    private Event sayTheCancellationAgain() {
+        return sayAgain(refused, "order.cancelled.v1", "order.cancelled.v1");
+    }
+
+    /** Under a new id and for no message's sake; what the order said later moves up by one. */
+    private Event sayAgain(Books.Order order, String type, String after) {
+        Event before = said(order, after);
+        Event original = said(order, type);
+        var again = new Event(
+                UUID.randomUUID(),
+                type,
+                order.id(),
+                before.sequence() + 1,
+                before.at(),
+                order.id(),
+                null,
+                original.amount(),
+                original.reason());
+        run.events.replaceAll(it ->
+                it.subject().equals(order.id()) && it.type().startsWith("order.") && it.sequence() > before.sequence()
+                        ? with(it, "sequence", it.sequence() + 1)
+                        : it);
         run.events.add(again);
-        run.timelines.add(new Books.Line(refused.id(), again.id(), true));
+        run.timelines.add(
+                run.timelines.indexOf(new Books.Line(order.id(), before.id(), true)) + 1,
+                new Books.Line(order.id(), again.id(), true));
         run.inboxes.forEach((service, inbox) -> {
-            if (run.hears.get(service).contains(again.type())) {
+            if (run.hears.get(service).contains(type)) {
                 inbox.add(again.id());
             }
         });
-        run.orders.set(run.orders.indexOf(refused), with(refused, "sequence", 3L));
+        change(run.orders, order::equals, it -> with(it, "sequence", it.sequence() + 1));
+        return again;
+    }
+
+    private Event said(Books.Order order, String type) {
+        return first(run.events, it -> it.type().equals(type) && it.subject().equals(order.id()));
     }
 }
