@@ -97,7 +97,11 @@ final class UnreadableBodies {
         Expected expected = Expected.of(type);
         String subject = place.field().isEmpty() ? "the body" : place.field();
         if (place.isNothing()) {
-            return problem(Codes.MISSING_FIELD, subject + " must be present but was missing or null")
+            boolean mayBeOptional = place.node().isNull()
+                    && !place.field().isEmpty()
+                    && !place.field().endsWith("]");
+            String next = mayBeOptional ? "; if it is optional, leave it out instead" : "";
+            return problem(Codes.MISSING_FIELD, subject + " must be present but was missing or null" + next)
                     .at(place.field(), null);
         }
         boolean rightKind = expected.kind().equals(place.kind());

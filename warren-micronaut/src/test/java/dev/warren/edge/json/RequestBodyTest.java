@@ -114,7 +114,7 @@ class RequestBodyTest {
                 "{$,'weight':{'grams':1,'scale':'x'}}         | INVALID_VALUE    | weight            | -       | weight is not valid",
                 "{$,'colour':'green'}                         | INVALID_VALUE    | colour            | green   | colour must be red or blue but was \"green\"",
                 "{$,'colour':7}                               | WRONG_TYPE       | colour            | 7       | colour must be a JSON string but was a number",
-                "{$,'speed':null}                             | MISSING_FIELD    | speed             | -       | must be present but was missing or null",
+                "{$,'speed':null}                             | MISSING_FIELD    | speed             | -       | must be present but was missing or null; if it is optional, leave it out",
                 "{$,'weight':{'grams':1,'scale':null}}        | MISSING_FIELD    | weight.scale      | -       | must be present but was missing or null",
                 "null                                         | MISSING_BODY     | -                 | -       | a JSON body is needed",
                 "' '                                          | WRONG_TYPE       | -                 | -       | the body must be an object",
