@@ -14,9 +14,10 @@ export function map() {
   const boxes = new Map(STEPS.map((step) => [step.id, box(step)]));
   const canvas = h("canvas", { "aria-hidden": "true" });
   const element = h("div", { class: "map" },
-    SERVICES.map((service, i) => h("div", { class: `lane lane-${i + 1}`, "aria-hidden": "true" }, h("span", {}, service))),
+    SERVICES.map((service) => inLane(service, h("div", { class: "lane", "aria-hidden": "true" }, h("span", {}, service)))),
     canvas,
     h("ol", { "aria-label": "The steps of an order, and what happens at each" }, [...boxes.values()].map((it) => it.element)));
+  element.style.setProperty("--lanes", SERVICES.length);
   element.style.setProperty("--columns", Math.max(...STEPS.map((step) => step.column)));
 
   return {
@@ -30,13 +31,18 @@ export function map() {
   };
 }
 
+function inLane(service, element) {
+  element.style.setProperty("--lane", SERVICES.indexOf(service) + 1);
+  return element;
+}
+
 function box({ id, column, service, good, bad }) {
   const well = h("span", { class: "rate" });
   const badly = h("span", { class: "bad" });
   const waits = h("span", { class: "waits" });
-  const element = h("li", { class: `step lane-${SERVICES.indexOf(service) + 1}`, id: `step-${id}` },
+  const element = h("li", { class: "step", id: `step-${id}` },
     h("strong", {}, good[1]), h("span", { class: "unseen" }, ` at ${service}: `), well, badly, waits);
-  element.style.setProperty("--column", column);
+  inLane(service, element).style.setProperty("--column", column);
 
   function show(recent, statistics) {
     const refused = bad ? recent.step(`${id}!`) : 0;
