@@ -17,7 +17,8 @@ class SubjectsTest {
         String field = isAboutAnOrder ? "orderId" : type.name().replaceFirst("\\..*", "Id");
 
         assertThat(Golden.event(type.name()).subject())
-                .hasToString(Golden.tree(type.name()).get(field).textValue());
+                .as("the subject of %s is its field %s, unless this test names another", type.name(), field)
+                .hasToString(Golden.tree(type.name()).path(field).asText());
     }
 
     @ParameterizedTest
