@@ -105,6 +105,12 @@ class DeadLettersIT {
         await().untilAsserted(() -> assertThat(letters.find(id).status()).isEqualTo(status));
     }
 
+    /** A letter is handled with the commit; what that says is published afterwards. */
+    private List<Long> totalsOnceRelayed() {
+        await().untilAsserted(() -> assertThat(world.books.outbox()).isZero());
+        return world.totals(tally);
+    }
+
     @Test
     void a_dead_letter_tells_what_it_is_why_it_is_there_and_since_when() {
         Message bad = parkedAmount(0);
@@ -151,7 +157,7 @@ class DeadLettersIT {
         TallyDecider.IN_BAD_TIMES.remove(tally);
         assertThat(letters.redrive(letter.id(), false, "ann").status()).isIn(Status.REDRIVEN, Status.HANDLED);
         awaitStatus(letter.id(), Status.HANDLED);
-        assertThat(world.totals(tally)).containsExactly((long) TallyDecider.UNLUCKY);
+        assertThat(totalsOnceRelayed()).containsExactly((long) TallyDecider.UNLUCKY);
         assertThat(world.books.inboxHolds(bad.id())).isTrue();
         assertThat(letters.deeds(letter.id()))
                 .extracting(Audit.Entry::action, Audit.Entry::byWhom)
@@ -205,7 +211,7 @@ class DeadLettersIT {
                         refused -> assertThat(refused.reason()).isEqualTo(RefusedException.Reason.CHANGED_MEANWHILE));
         letters.redrive(letter.id(), false, "ann");
         awaitStatus(letter.id(), Status.HANDLED);
-        assertThat(world.totals(tally)).containsExactly(9L);
+        assertThat(totalsOnceRelayed()).containsExactly(9L);
         assertThat(letters.deeds(letter.id()))
                 .extracting(Audit.Entry::action)
                 .containsExactly(Audit.Action.EDITED, Audit.Action.REDRIVEN);
@@ -232,7 +238,7 @@ class DeadLettersIT {
         letters.edit(letter.id(), edit, "ann");
         letters.redrive(letter.id(), false, "ann");
         awaitStatus(letter.id(), Status.HANDLED);
-        assertThat(world.totals(tally)).containsExactly(5L);
+        assertThat(totalsOnceRelayed()).containsExactly(5L);
     }
 
     @Test
@@ -276,7 +282,7 @@ class DeadLettersIT {
         assertThat(ended.status()).as(ended.outcome()).isEqualTo(Redrive.Status.DONE);
         assertThat(ended.sent()).isEqualTo(30);
         assertThat(ended.handled()).isEqualTo(30);
-        assertThat(world.totals(tally)).hasSize(30).last().isEqualTo(30L * TallyDecider.UNLUCKY);
+        assertThat(totalsOnceRelayed()).hasSize(30).last().isEqualTo(30L * TallyDecider.UNLUCKY);
         await().until(() -> letters.parked() == 0);
     }
 
