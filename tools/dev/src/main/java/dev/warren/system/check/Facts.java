@@ -75,8 +75,7 @@ final class Facts {
     /** The same of any aggregate; only orders have operators who wish so. */
     List<Event> stepsOf(Aggregate aggregate) {
         List<Event> life = lives.getOrDefault(aggregate, List.of());
-        boolean mayRepeat = evidence.limits().unseenResends() || resent.contains(aggregate.id());
-        if (!mayRepeat || !aggregate.noun().equals("order")) {
+        if (!resent.contains(aggregate.id()) || !aggregate.noun().equals("order")) {
             return life;
         }
         var steps = new ArrayList<Event>();

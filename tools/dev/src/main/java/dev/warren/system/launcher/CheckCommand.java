@@ -61,8 +61,8 @@ public final class CheckCommand extends WritingCommand {
         new Quiescence(system, Duration.ofSeconds(interval))
                 .await(Duration.ofSeconds(seconds))
                 .forEach(found);
-        var limits = ChangedLimits.of(Home.here().settings(which.isCompose())).withUnseenResends();
-        Shares.Outcome outcome = Shares.check(system, limits, found);
+        Shares.Outcome outcome =
+                Shares.check(system, ChangedLimits.of(Home.here().settings(which.isCompose())), found);
         outcome.unknown()
                 .forEach((invariant, lacks) -> out.println("%s cannot be told, or not wholly, without %s: %s"
                         .formatted(invariant, lacks, invariant.text())));

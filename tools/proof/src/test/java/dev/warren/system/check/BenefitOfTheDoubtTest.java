@@ -94,12 +94,7 @@ class BenefitOfTheDoubtTest {
     @Test
     void a_cancellation_that_an_operator_has_resent_is_no_second_cancellation() {
         sayTheCancellationAgain();
-        run.calls.add(new Call(
-                0,
-                "operator",
-                Instant.now(),
-                new Call.Resend(refused.id()),
-                new Call.Ok(Instant.now(), refused.id(), "CANCELLED", true)));
+        anOperatorResends(refused);
         assertThat(Checker.check(run.evidence())).isEmpty();
     }
 
@@ -121,23 +116,28 @@ class BenefitOfTheDoubtTest {
             CONFIRMED | order.confirmed.v1         | order.confirmed.v1         | false
             CONFIRMED | order.payment-requested.v1 | order.confirmed.v1         | false
             """)
-    void where_people_operate_an_order_may_repeat_what_a_resend_would(
-            String status, String type, String after, boolean isFine) {
-        sayAgain(first(run.orders, it -> it.status().equals(status)), type, after);
-        assertThat(Checker.check(run.evidence())).as("where nobody operates").isNotEmpty();
+    void a_resend_excuses_only_what_it_would_repeat(String status, String type, String after, boolean isFine) {
+        var order = first(run.orders, it -> it.status().equals(status));
+        sayAgain(order, type, after);
+        assertThat(Checker.check(run.evidence())).as("if nobody asked").isNotEmpty();
 
-        run.limits = run.limits.withUnseenResends();
+        anOperatorResends(order);
         assertThat(Checker.check(run.evidence()).isEmpty()).isEqualTo(isFine);
     }
 
     @Test
     void no_resend_explains_a_cancellation_for_another_reason() {
-        run.limits = run.limits.withUnseenResends();
+        anOperatorResends(refused);
         Event again = sayTheCancellationAgain();
         change(run.events, again::equals, it -> with(it, "reason", "BY_CUSTOMER"));
         assertThat(Checker.check(run.evidence()))
                 .extracting(Violation::invariant)
                 .containsOnly(Invariant.I3, Invariant.I4);
+    }
+
+    private void anOperatorResends(Books.Order order) {
+        run.calls.add(Tampered.call(
+                "operator", new Call.Resend(order.id()), new Call.Ok(Instant.now(), order.id(), order.status(), true)));
     }
 
     private Event sayTheCancellationAgain() {
