@@ -8,8 +8,10 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.Occurrence;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
+import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.inbox.Inbox;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -113,8 +115,20 @@ final class Handlers
             } finally {
                 current = null;
             }
+            TransactionState.requireNotAborted(transaction);
         }
+        requireNotRolledBack(transaction, occurrences);
         FailPoint.BEFORE_HANDLERS_COMMIT.reached();
+    }
+
+    /** After a handler's rollback the connection starts a new transaction, which would commit without the batch. */
+    private static void requireNotRolledBack(Connection transaction, List<Occurrence<Received>> batch)
+            throws SQLException {
+        var ids = batch.stream().map(Occurrence::eventId).toList();
+        if (!new Inbox().containsAll(transaction, ids)) {
+            throw new IllegalStateException("A handler rolled back the transaction of its event."
+                    + " Throw an exception instead, or roll back to a savepoint");
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.warren.spring;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.deadletters.DeadLetters;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +16,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -115,7 +117,21 @@ public final class WarrenTemplate implements SmartLifecycle {
     private void handle(Sql.Work<?> events) {
         // A handler may want to publish something.
         started.join();
-        transactions.executeWithoutResult(status -> inTransaction("handle events", events));
+        transactions.executeWithoutResult(status -> {
+            inTransaction("handle events", events);
+            TransactionSynchronizationManager.registerSynchronization(new AbortCheck());
+        });
+    }
+
+    /** Runs after the application's before-commit callbacks, which may catch an SQL error as a listener may. */
+    private final class AbortCheck implements TransactionSynchronization {
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            inTransaction("commit events", transaction -> {
+                TransactionState.requireNotAborted(transaction);
+                return transaction;
+            });
+        }
     }
 
     /** Takes no more events, finishes those that were taken, and empties the outbox. */

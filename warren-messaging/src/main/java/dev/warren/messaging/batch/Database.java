@@ -1,6 +1,7 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
@@ -19,7 +20,12 @@ public record Database(
 
     <T> T run(Sql.Work<T> work) throws SQLException {
         var result = new ArrayList<T>(1);
-        transactions.run(transaction -> result.add(work.in(transaction)));
+        transactions.run(transaction -> {
+            result.add(work.in(transaction));
+            // The application's transaction manager may not check this.
+            TransactionState.requireNotAborted(transaction);
+            return result;
+        });
         return result.getLast();
     }
 }

@@ -41,6 +41,8 @@ public enum Failures {
             case "23505", "23P01" -> TAKEN;
             // a constraint that was deferred to the commit
             case "40002" -> REJECTED;
+            // application code caught an SQL error; the database itself is healthy
+            case TransactionState.ABORTED -> REJECTED;
             // no such table, no right to it: a deployment that is not finished, not a message that is wrong
             case "42P01", "42501", "3F000" -> OUTAGE;
             default -> ofClass(state.substring(0, 2));

@@ -51,12 +51,17 @@ public final class Sql {
         return new Values(type, rows.stream().map(value).toArray());
     }
 
-    /** Does it in a transaction of its own: whole or not at all. */
+    /**
+     * Runs the work in a new transaction, and returns only if that is committed.
+     *
+     * @throws SQLException also if the work caught an SQL error that aborted the transaction
+     */
     public static <T> T transact(DataSource database, Work<T> work) throws SQLException {
         try (Connection transaction = database.getConnection()) {
             transaction.setAutoCommit(false);
             try {
                 T result = work.in(transaction);
+                TransactionState.requireNotAborted(transaction);
                 transaction.commit();
                 return result;
             } catch (SQLException | RuntimeException | Error e) {

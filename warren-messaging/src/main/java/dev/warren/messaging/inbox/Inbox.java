@@ -30,6 +30,12 @@ public class Inbox {
                 : new HashSet<>(Sql.select(transaction, INSERT, row -> row.id("message_id"), now, Sql.ids(ids)));
     }
 
+    /** Returns whether the transaction sees all of these ids as handled. */
+    public boolean containsAll(Connection transaction, Collection<UUID> ids) throws SQLException {
+        String sql = "select message_id from inbox where message_id = any(?)";
+        return new HashSet<>(Sql.select(transaction, sql, row -> row.id("message_id"), Sql.ids(ids))).containsAll(ids);
+    }
+
     /** Forgets ids whose messages were not handled after all, so that they are when they come again. */
     public void remove(Connection transaction, Collection<UUID> ids) throws SQLException {
         if (!ids.isEmpty()) {

@@ -36,6 +36,7 @@ class FailuresTest {
         "23505, TAKEN", // unique violation
         "23P01, TAKEN", // exclusion violation
         "40002, REJECTED", // deferred constraint
+        "25P02, REJECTED", // transaction aborted by an earlier error
         "23514, REJECTED", // check violation
         "23502, REJECTED", // not null violation
         "22001, REJECTED", // too long

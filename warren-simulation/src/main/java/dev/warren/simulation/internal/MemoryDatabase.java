@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * The database of a service, in memory, and the runtime's own tables in it. In one thread no two transactions overlap, so one is
@@ -38,6 +40,11 @@ public final class MemoryDatabase {
 
     private final Chance chance;
     private final Connection connection = Proxies.of(Connection.class, this::call);
+
+    /** No statement fails here without ending its transaction, so a transaction is never left aborted. */
+    private final BaseConnection driver =
+            Proxies.of(BaseConnection.class, (method, arguments) -> TransactionState.OPEN);
+
     private final List<Runnable> pending = new ArrayList<>();
     private boolean autoCommit;
 
@@ -100,6 +107,12 @@ public final class MemoryDatabase {
             case "setAutoCommit" -> autoCommit = (boolean) arguments[0];
             case "commit" -> commit();
             case "rollback", "close" -> pending.clear();
+            case "isWrapperFor" -> {
+                return true;
+            }
+            case "unwrap" -> {
+                return driver;
+            }
             default -> throw Proxies.unknown("connection", method);
         }
         return null;
