@@ -17,6 +17,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
@@ -35,10 +36,13 @@ class WarrenAutoConfiguration {
             ObjectProvider<MeterRegistry> meters) {
         var transactions = new TransactionTemplate(manager);
         var application = new Application(beans, environment, transactions);
+        var completed = new CompletedTransactions(database);
+        beans.getBeanProvider(ConfigurableTransactionManager.class).forEach(completed::observe);
         var connections = (AbstractConnectionFactory) broker;
         return new WarrenTemplate(
                 database,
                 transactions,
+                completed,
                 () -> application
                         .describe()
                         .database(database)

@@ -30,21 +30,28 @@ public final class WarrenTemplate implements SmartLifecycle {
 
     private final DataSource database;
     private final TransactionOperations transactions;
+    private final CompletedTransactions completed;
     private final Supplier<WarrenBuilder> application;
     private final CompletableFuture<Warren> started = new CompletableFuture<>();
     private volatile boolean running;
 
     /** @param application asked when all its beans are there */
-    WarrenTemplate(DataSource database, TransactionOperations transactions, Supplier<WarrenBuilder> application) {
+    WarrenTemplate(
+            DataSource database,
+            TransactionOperations transactions,
+            CompletedTransactions completed,
+            Supplier<WarrenBuilder> application) {
         this.database = database;
         this.transactions = transactions;
+        this.completed = completed;
         this.application = application;
     }
 
     /**
      * Publishes an event with whatever else the caller's transaction changes: it goes out soon after the commit, and never after a rollback.
      *
-     * @throws IllegalStateException if there is no transaction on the application's database
+     * @throws IllegalStateException if there is no transaction on the application's database, or it has already ended, as in an
+     *     {@code AFTER_COMMIT} listener
      * @throws IllegalArgumentException if the application does not publish such events
      */
     public void publish(Object event) {
@@ -84,6 +91,12 @@ public final class WarrenTemplate implements SmartLifecycle {
     }
 
     private <T> T inTransaction(String task, Sql.Work<T> work) {
+        if (completed.includesCurrent()) {
+            throw new IllegalStateException("""
+                    Cannot %s: the transaction has already been committed or rolled back. \
+                    Use @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT), \
+                    or start a new transaction with @Transactional(propagation = REQUIRES_NEW)""".formatted(task));
+        }
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.hasResource(database)) {
             throw new IllegalStateException(

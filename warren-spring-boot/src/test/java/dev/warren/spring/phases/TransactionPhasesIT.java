@@ -1,6 +1,9 @@
 package dev.warren.spring.phases;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
@@ -12,11 +15,19 @@ import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenListener;
 import dev.warren.spring.WarrenTemplate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -24,8 +35,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Application code in the phases of a Spring transaction, on a pool with auto-commit off. */
@@ -43,6 +58,10 @@ class TransactionPhasesIT {
     record Written(String text) {}
 
     record BeforeCommit(Runnable action) {}
+
+    record AfterCommit(Runnable action) {}
+
+    record AfterRollback(Runnable action) {}
 
     @SpringBootApplication
     static class Notes {}
@@ -67,10 +86,20 @@ class TransactionPhasesIT {
         void run(BeforeCommit event) {
             event.action().run();
         }
+
+        @TransactionalEventListener
+        void run(AfterCommit event) {
+            event.action().run();
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
+        void run(AfterRollback event) {
+            event.action().run();
+        }
     }
 
     @BeforeAll
-    static void start() {
+    static void start() throws InterruptedException {
         var database = TestDatabase.fresh();
         application = new SpringApplicationBuilder(Notes.class)
                 .web(WebApplicationType.NONE)
@@ -84,6 +113,7 @@ class TransactionPhasesIT {
                 .run();
         warren = application.getBean(WarrenTemplate.class);
         transactions = application.getBean(TransactionTemplate.class);
+        warren.warren().awaitBroker(LIMIT);
     }
 
     @AfterAll
@@ -94,11 +124,77 @@ class TransactionPhasesIT {
 
     @Test
     void an_event_is_not_acknowledged_if_a_before_commit_listener_aborts_its_transaction() throws Exception {
-        warren.warren().awaitBroker(LIMIT);
-
         transactions.executeWithoutResult(status -> warren.publish(new Written("duplicate key")));
 
         await().atMost(LIMIT).until(() -> warren.deadLetters().parked() == 1);
+        assertThat(RECEIVED).contains("caught");
+    }
+
+    /** Ways to run code after the transaction has ended. */
+    static Stream<Named<Consumer<Runnable>>> afterTheEnd() {
+        return Stream.of(
+                named("AFTER_COMMIT", action -> commit(new AfterCommit(action))),
+                named(
+                        "@Transactional method called AFTER_COMMIT",
+                        action -> commit(new AfterCommit(() -> transactions.executeWithoutResult(it -> action.run())))),
+                named(
+                        "AFTER_COMMIT, after a new transaction",
+                        action -> commit(new AfterCommit(() -> {
+                            inNewTransaction(() -> {});
+                            action.run();
+                        }))),
+                named(
+                        "AFTER_ROLLBACK",
+                        action -> transactions.executeWithoutResult(status -> {
+                            application.publishEvent(new AfterRollback(action));
+                            status.setRollbackOnly();
+                        })),
+                named(
+                        "TransactionSynchronization",
+                        action -> transactions.executeWithoutResult(
+                                status -> TransactionSynchronizationManager.registerSynchronization(
+                                        new TransactionSynchronization() {
+                                            @Override
+                                            public void afterCommit() {
+                                                action.run();
+                                            }
+                                        }))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("afterTheEnd")
+    void publishing_after_the_transaction_has_ended_is_refused(Consumer<Runnable> phase) {
+        var refusals = new ArrayList<Throwable>();
+
+        phase.accept(() -> {
+            refusals.add(catchThrowable(() -> warren.publish(new Written("lost"))));
+            refusals.add(catchThrowable(() -> warren.publishAt(Instant.EPOCH, new Written("lost"))));
+            refusals.add(catchThrowable(() -> warren.cancel(UUID.randomUUID())));
+        });
+
+        assertThat(refusals)
+                .hasSize(3)
+                .allSatisfy(refusal -> assertThat(refusal)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("BEFORE_COMMIT"));
+    }
+
+    @Test
+    void both_remedies_that_the_refusal_names_deliver_the_event() {
+        commit(new BeforeCommit(() -> warren.publish(new Written("before commit"))));
+        commit(new AfterCommit(() -> inNewTransaction(() -> warren.publish(new Written("new transaction")))));
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(RECEIVED).contains("before commit", "new transaction"));
+    }
+
+    private static void commit(Object applicationEvent) {
+        transactions.executeWithoutResult(status -> application.publishEvent(applicationEvent));
+    }
+
+    private static void inNewTransaction(Runnable action) {
+        var requiresNew = new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
+        requiresNew.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        requiresNew.executeWithoutResult(status -> action.run());
     }
 
     private static void ignoreDuplicateKey() {

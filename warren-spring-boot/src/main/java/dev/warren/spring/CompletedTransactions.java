@@ -1,0 +1,81 @@
+package dev.warren.spring;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Detects code that runs after the commit or rollback of its transaction. Spring still hands out the transaction's
+ * connection there, even to {@code @Transactional} methods, but it does not commit again.
+ */
+final class CompletedTransactions implements TransactionExecutionListener {
+
+    private final DataSource database;
+
+    /** Spring's connection holders, which it discards with their transactions. */
+    private final Set<Object> completed = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    CompletedTransactions(DataSource database) {
+        this.database = database;
+    }
+
+    void observe(ConfigurableTransactionManager manager) {
+        // The application may have set an immutable collection.
+        var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+        listeners.add(this);
+        manager.setTransactionExecutionListeners(listeners);
+    }
+
+    /** Returns whether the transaction that Spring reports for the calling thread has ended already. */
+    boolean includesCurrent() {
+        Object holder = TransactionSynchronizationManager.getResource(database);
+        // Spring ends synchronization before it calls event listeners; this also covers managers that are not beans.
+        return holder != null
+                && (!TransactionSynchronizationManager.isSynchronizationActive() || completed.contains(holder));
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        Object holder = TransactionSynchronizationManager.getResource(database);
+        if (holder != null
+                && failure == null
+                && transaction.isNewTransaction()
+                && TransactionSynchronizationManager.isSynchronizationActive()) {
+            completed.remove(holder);
+            TransactionSynchronizationManager.registerSynchronization(new Completion(holder));
+        }
+    }
+
+    private final class Completion implements TransactionSynchronization {
+
+        private final Object holder;
+
+        Completion(Object holder) {
+            this.holder = holder;
+        }
+
+        @Override
+        public int getOrder() {
+            return Ordered.HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            completed.add(holder);
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            completed.add(holder);
+        }
+    }
+}
