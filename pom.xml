@@ -27,21 +27,21 @@
 
     <modules>
         <module>events-schema</module>
-        <module>warren-testkit</module>
-        <module>warren-messaging</module>
-        <module>warren-simulation</module>
-        <module>extras/protobuf</module>
-        <module>messaging</module>
-        <module>warren-spring-boot</module>
-        <module>warren-micronaut</module>
-        <module>extras</module>
-        <module>extras/streams</module>
-        <module>extras/websocket</module>
-        <module>extras/kubernetes</module>
-        <module>extras/registry</module>
-        <module>extras/logs</module>
-        <module>extras/settings</module>
-        <module>extras/webhooks</module>
+        <module>library/testkit</module>
+        <module>library/core</module>
+        <module>library/simulation</module>
+        <module>library/extras/protobuf</module>
+        <module>library/micronaut</module>
+        <module>library/spring-boot</module>
+        <module>library/micronaut-http</module>
+        <module>library/extras</module>
+        <module>library/extras/streams</module>
+        <module>library/extras/websocket</module>
+        <module>library/extras/kubernetes</module>
+        <module>library/extras/registry</module>
+        <module>library/extras/logs</module>
+        <module>library/extras/settings</module>
+        <module>library/extras/webhooks</module>
         <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
         <module>order-service</module>
         <module>user-service</module>
@@ -49,8 +49,8 @@
         <module>notification-service</module>
         <module>tools/dev</module>
         <module>tools/proof</module>
-        <module>relocated/edge</module>
-        <module>relocated/local</module>
+        <module>library/relocated/edge</module>
+        <module>library/relocated/local</module>
     </modules>
 
     <properties>
@@ -476,7 +476,7 @@
                         <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
                         <compilerArgs>
                             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile</arg>
-                            <arg>-Amicronaut.openapi.config.file=${maven.multiModuleProjectDirectory}/openapi.properties</arg>
+                            <arg>-Amicronaut.openapi.config.file=${maven.multiModuleProjectDirectory}/.mvn/openapi.properties</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>

@@ -3,11 +3,11 @@ FROM eclipse-temurin:25-jdk AS build
 WORKDIR /src
 COPY . .
 # Without what checks code, and without what no container runs.
-RUN ./mvnw -B -ntp -q -P '!format' -pl '!warren-spring-boot' package -Dmaven.test.skip=true
+RUN ./mvnw -B -ntp -q -P '!format' -pl '!library/spring-boot' package -Dmaven.test.skip=true
 # Our own libraries change with every build, those of others seldom: a layer for each.
 RUN for target in */target tools/*/target; do \
       mkdir -p "$target/own" && \
-      find "$target/lib" -name "warren-*.jar" -exec mv {} "$target/own/" \; ; \
+      find "$target/lib" \( -name "warren-*.jar" -o -name "messaging-[0-9]*.jar" \) -exec mv {} "$target/own/" \; ; \
       for module in */target tools/*/target; do \
         find "$target/lib" -name "$(basename "${module%/target}")-[0-9]*.jar" -exec mv {} "$target/own/" \; ; \
       done; \

@@ -24,12 +24,13 @@ class ManualTest {
     private static final CommandLine WARREN = Warren.commandLine();
     private static final Path PROJECT = Path.of("../..");
     private static final Map<String, Integer> MOST_LINES =
-            Map.of("README.md", 120, "CONTRIBUTING.md", 50, "CHANGELOG.md", 10);
+            Map.of("README.md", 120, "CONTRIBUTING.md", 50, "docs/changelog.md", 10);
     private static final Set<String> GENERATED = Set.of("docs/commands.md", "docs/configuration.md");
 
     static List<String> pages() throws IOException {
         try (var docs = Files.list(PROJECT.resolve("docs"))) {
             return Stream.concat(MOST_LINES.keySet().stream(), docs.map(it -> "docs/" + it.getFileName()))
+                    .distinct()
                     .toList();
         }
     }

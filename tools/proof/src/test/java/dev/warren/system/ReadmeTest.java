@@ -18,8 +18,8 @@ class ReadmeTest {
     @CsvSource({
         "docs/new-service.md, tools/proof/src/test/java/dev/warren/examples/points/PointsService.java",
         "docs/library.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
-        "docs/requests.md, extras/streams/src/test/java/dev/warren/extras/streams/Stock.java",
-        "docs/sagas.md, warren-simulation/src/test/java/dev/warren/simulation/Trips.java",
+        "docs/requests.md, library/extras/streams/src/test/java/dev/warren/extras/streams/Stock.java",
+        "docs/sagas.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })
     void a_service_in_the_manual_is_one_that_is_compiled(String page, String source) throws IOException {

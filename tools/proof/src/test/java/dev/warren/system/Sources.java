@@ -18,7 +18,8 @@ public final class Sources {
     public static List<Path> ofProduct() throws IOException {
         try (Stream<Path> modules = Stream.of(
                         Files.list(PROJECT),
-                        Files.list(PROJECT.resolve("extras")),
+                        Files.list(PROJECT.resolve("library")),
+                        Files.list(PROJECT.resolve("library/extras")),
                         Files.list(PROJECT.resolve("tools")))
                 .flatMap(folders -> folders)) {
             return modules.map(module -> module.resolve("src/main/java"))

@@ -17,8 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each {@code api-COMMIT.jar} holds the classes of a release that services use, as that commit compiles them. */
 class BinaryCompatibilityIT {
 
-    private static final List<String> LIBRARIES =
-            List.of("warren-messaging", "messaging", "warren-micronaut", "events-schema");
+    private static final List<String> LIBRARIES = List.of(
+            "library/core/target/warren-messaging",
+            "library/micronaut/target/messaging",
+            "library/micronaut-http/target/warren-micronaut",
+            "events-schema/target/events-schema");
 
     /** Public for the engine's other packages, and called by no service: constructors of beans, and the engine's own steps. By number of parameters. */
     private static final List<String> OF_THE_ENGINE = List.of(
@@ -39,7 +42,7 @@ class BinaryCompatibilityIT {
 
     @Test
     void a_class_that_is_gone_would_be_found() {
-        assertThat(broken(releases()[0], List.of("messaging"))).anyMatch(it -> it.contains("Decider"));
+        assertThat(broken(releases()[0], List.of(LIBRARIES.get(1)))).anyMatch(it -> it.contains("Decider"));
     }
 
     private static List<String> broken(File release, List<String> libraries) {
@@ -48,7 +51,7 @@ class BinaryCompatibilityIT {
         options.getClassPathEntries()
                 .addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
         var today = libraries.stream()
-                .map(name -> new JApiCmpArchive(new File("../../../%1$s/target/%1$s.jar".formatted(name)), "today"))
+                .map(name -> new JApiCmpArchive(new File("../../../%s.jar".formatted(name)), "today"))
                 .toList();
         return new JarArchiveComparator(options)
                 .compare(List.of(new JApiCmpArchive(release, "released")), today).stream()

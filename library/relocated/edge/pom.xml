@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.warren</groupId>
+        <artifactId>warren</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../../pom.xml</relativePath>
+    </parent>
+    <artifactId>edge</artifactId>
+    <name>Warren: edge</name>
+    <description>The earlier name of warren-micronaut: whoever depends on it gets that.</description>
+
+    <properties>
+        <module.name>dev.warren.relocated.edge</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-micronaut</artifactId>
+        </dependency>
+    </dependencies>
+</project>
