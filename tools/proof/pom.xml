@@ -10,7 +10,7 @@
     </parent>
     <artifactId>proof</artifactId>
     <name>Warren: proofs</name>
-    <description>What proves the promises: the whole measured, hurt, simulated and tested end to end. Its jar is the program that ./warren runs.</description>
+    <description>System tests, benchmarks, chaos runs and simulation. Its jar runs the command line of the module dev with these commands added.</description>
 
     <properties>
         <test.units>concurrent</test.units>

@@ -8,7 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
-import dev.warren.system.NeedsNoSystem;
+import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

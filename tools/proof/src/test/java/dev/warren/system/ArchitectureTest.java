@@ -11,6 +11,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -30,6 +31,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
+import org.junit.jupiter.api.Test;
 
 /** The arrows between the modules: services → warren-micronaut → messaging → warren-messaging, services → events-schema, tools → everything. Between packages, too, they never go in a circle. */
 @AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
@@ -96,6 +98,15 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule no_packages_go_in_a_circle =
             slices().assignedFrom(new PackageBelowTheEntrance()).should().beFreeOfCycles();
+
+    /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
+    @Test
+    void the_packages_of_the_tools_and_their_tests_are_free_of_cycles() {
+        slices().assignedFrom(new PackageBelowTheEntrance())
+                .should()
+                .beFreeOfCycles()
+                .check(new ClassFileImporter().importPackages("dev.warren.system"));
+    }
 
     /** {@link Messaging} is the entrance to the runtime: it stands among the words that everybody uses, and looks down on everything. */
     private static final class PackageBelowTheEntrance implements SliceAssignment {

@@ -2,6 +2,7 @@ package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.system.documents.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,8 +20,7 @@ public final class DocumentsCommand implements Callable<Integer> {
     static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
     static final Path ASYNCAPI = Path.of("events-schema/src/main/resources/asyncapi.yaml");
     static final Path CONFIGURATION = Path.of("docs/configuration.md");
-    static final Path HINTS =
-            Path.of("library/core/src/main/resources/META-INF/spring-configuration-metadata.json");
+    static final Path HINTS = Path.of("library/core/src/main/resources/META-INF/spring-configuration-metadata.json");
 
     @Spec
     private CommandSpec spec;

@@ -9,19 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Commands' calls to a service. What is refused is a {@link LocalException} with the service's own words. */
-final class Asking {
+public final class Asking {
     private Asking() {}
 
-    interface Call {
+    public interface Call {
         Edge.Answer answer() throws IOException;
     }
 
-    static String parameter(String name, Optional<String> value) {
+    public static String parameter(String name, Optional<String> value) {
         return value.map(it -> "&" + name + "=" + URLEncoder.encode(it, StandardCharsets.UTF_8))
                 .orElse("");
     }
 
-    static JsonNode done(Call call) {
+    public static JsonNode done(Call call) {
         var answer = answer(call);
         if (answer.status() / 100 != 2) {
             throw new LocalException(

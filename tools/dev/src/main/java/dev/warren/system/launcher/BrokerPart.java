@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds or starts a broker: the one that was named, one that is there, a container, the installed RabbitMQ. */
 public final class BrokerPart {
     static final String VHOST = "warren";
-    static final String ADMIN_SECRET = "broker-admin";
+    public static final String ADMIN_SECRET = "broker-admin";
 
     private final Home home;
     private final ForeignBroker foreign;
@@ -75,7 +75,7 @@ public final class BrokerPart {
      *
      * @throws LocalException {@code BROKER_NOT_OURS} or {@code RUNS_ALONE}
      */
-    void becomeCluster() {
+    public void becomeCluster() {
         if (foreign.isNamed()) {
             throw new LocalException(
                     "BROKER_NOT_OURS",
@@ -105,7 +105,7 @@ public final class BrokerPart {
     }
 
     /** Makes users, rights and topology for every service. */
-    String importDefinitions(State state) {
+    public String importDefinitions(State state) {
         Broker broker = state.broker();
         RabbitAdmin admin = admin(broker);
         admin.createVhost(broker.vhost());
@@ -130,7 +130,7 @@ public final class BrokerPart {
         return new RabbitAdmin(URI.create(broker.managementUrl()), broker.managementUser(), home.secret(ADMIN_SECRET));
     }
 
-    boolean isOursRunning() {
+    public boolean isOursRunning() {
         return !running().isEmpty() || container.isRunning();
     }
 
@@ -145,7 +145,7 @@ public final class BrokerPart {
      *
      * @return whether it ended by itself
      */
-    boolean stop() {
+    public boolean stop() {
         if (container.isRunning()) {
             container.stop();
         }

@@ -85,7 +85,7 @@ public final class ComposeProject {
     }
 
     /** Signs what the services in the containers accept. */
-    TokenSigner tokens() {
+    public TokenSigner tokens() {
         return new TokenSigner(new SigningSecret(secret("setup/EDGE_SECURITY_SECRET")), Clock.systemUTC());
     }
 

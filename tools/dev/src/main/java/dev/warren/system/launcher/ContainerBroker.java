@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A broker of ours as a Docker container. Its data is in a volume of the same name, and opens with any password that it is started with. */
-final class ContainerBroker {
+public final class ContainerBroker {
     static final String USER = "warren-admin";
 
     private static final String IMAGE = "rabbitmq:4-management";
@@ -32,7 +32,7 @@ final class ContainerBroker {
     private final Home home;
     private final String name;
 
-    ContainerBroker(Home home) {
+    public ContainerBroker(Home home) {
         this.home = home;
         this.name = "warren-rabbitmq-"
                 + Integer.toHexString(home.project().toString().hashCode());
@@ -148,7 +148,7 @@ final class ContainerBroker {
         succeeds("rm", "-f", name);
     }
 
-    void deleteData() {
+    public void deleteData() {
         if (Docker.hindrance().isEmpty()) {
             succeeds("rm", "-f", name);
             succeeds("volume", "rm", "-f", name);

@@ -24,7 +24,7 @@ public final class DatabasePart {
     private final LocalPostgres postgres;
     private final Map<String, String> environment;
 
-    DatabasePart(Home home, Map<String, String> environment) {
+    public DatabasePart(Home home, Map<String, String> environment) {
         this.home = home;
         this.postgres = LocalPostgres.in(home.postgres(), home.programs());
         this.environment = environment;
@@ -34,7 +34,7 @@ public final class DatabasePart {
         return database.process() == null || database.process().isAlive();
     }
 
-    boolean isOursRunning() {
+    public boolean isOursRunning() {
         return postgres.isRunning();
     }
 
@@ -58,7 +58,7 @@ public final class DatabasePart {
     }
 
     /** What a service has to know of its database, as its environment. */
-    Map<String, String> environmentOf(Service service) {
+    public Map<String, String> environmentOf(Service service) {
         JdbcUrl url = JdbcUrl.of(url(service));
         boolean own = !environment.containsKey(service.databaseVariable());
         DatabaseRole application = own ? application(service) : url.application();
@@ -89,7 +89,7 @@ public final class DatabasePart {
     }
 
     /** Stops our own server if it runs; whether it ended by itself. */
-    boolean stop() {
+    public boolean stop() {
         return postgres.stop();
     }
 

@@ -21,7 +21,7 @@ public final class Definitions {
      *
      * @throws LocalException {@code DEFINITIONS_MISSING}
      */
-    static String read(Path file) {
+    public static String read(Path file) {
         try {
             return new TextFile(file).read();
         } catch (LocalException e) {

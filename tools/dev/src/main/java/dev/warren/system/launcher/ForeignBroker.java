@@ -14,12 +14,12 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Brokers that were there before us, and how one is admitted to them. */
-record ForeignBroker(Home home, Map<String, String> environment) {
+public record ForeignBroker(Home home, Map<String, String> environment) {
     static final String URI_SETTING = "WARREN_AMQP_URI";
 
     private static final String ADMIN_SETTING = "WARREN_AMQP_ADMIN_URI";
 
-    boolean isNamed() {
+    public boolean isNamed() {
         return environment.containsKey(URI_SETTING);
     }
 
@@ -65,7 +65,7 @@ record ForeignBroker(Home home, Map<String, String> environment) {
     }
 
     /** Of the named broker, which need not have anything to do with {@code up}. */
-    Listeners listeners() {
+    public Listeners listeners() {
         URI amqp = uri(URI_SETTING, "BROKER_URI", "amqp://host:5672");
         if (amqp.getHost() == null || !environment.containsKey(ADMIN_SETTING)) {
             throw new LocalException(

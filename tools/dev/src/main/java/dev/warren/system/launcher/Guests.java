@@ -31,7 +31,7 @@ public final class Guests {
      *
      * @throws LocalException as {@link DescribedService#in}; {@code NAME_TAKEN}, {@code NOBODY_SAYS}
      */
-    static List<Service> of(List<Service> before, List<Path> folders) {
+    public static List<Service> of(List<Service> before, List<Path> folders) {
         if (folders.isEmpty()) {
             return before;
         }

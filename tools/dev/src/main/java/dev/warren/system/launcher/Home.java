@@ -25,11 +25,11 @@ public record Home(Path project) {
         return project.resolve(".warren");
     }
 
-    Path broker() {
+    public Path broker() {
         return local().resolve("broker");
     }
 
-    Path postgres() {
+    public Path postgres() {
         return local().resolve("postgres");
     }
 
@@ -38,21 +38,21 @@ public record Home(Path project) {
         return local().resolve("programs");
     }
 
-    Path logs() {
+    public Path logs() {
         return local().resolve("logs");
     }
 
     /** The changes of settings that the services follow: those in containers, or those of {@code up}. */
-    Path settings(boolean ofCompose) {
+    public Path settings(boolean ofCompose) {
         return ofCompose ? project.resolve("deploy/docker/settings/settings.jsonl") : local().resolve("settings.jsonl");
     }
 
-    Path secrets() {
+    public Path secrets() {
         return local().resolve("secrets");
     }
 
     /** The secret of that name, in a file that only its owner may read; it is generated at its first use. */
-    String secret(String name) {
+    public String secret(String name) {
         Path file = secrets().resolve(name);
         if (!Files.exists(file)) {
             keepSecret(name, Secrets.newPassword());
@@ -70,7 +70,7 @@ public record Home(Path project) {
     }
 
     /** They outlive {@code --fresh}: whoever has told a browser to trust them need not do so again. */
-    Certificates certificates() {
+    public Certificates certificates() {
         return new Certificates(local().resolve("tls"));
     }
 
@@ -79,11 +79,11 @@ public record Home(Path project) {
         return local().resolve("running");
     }
 
-    Path log(String part) {
+    public Path log(String part) {
         return logs().resolve(part + ".log");
     }
 
-    Path definitions() {
+    public Path definitions() {
         return project.resolve("deploy/rabbitmq/definitions.json");
     }
 }

@@ -8,14 +8,14 @@ import java.util.Optional;
  *
  * @param number from 1
  */
-record Instance(Service service, int number) {
+public record Instance(Service service, int number) {
 
     static Instance first(Service service) {
         return new Instance(service, 1);
     }
 
     /** By its label, of one of these services; empty if there is none such. */
-    static Optional<Instance> of(String label, List<Service> services) {
+    public static Optional<Instance> of(String label, List<Service> services) {
         return services.stream()
                 .filter(service -> label.matches(service.label() + "(-[1-9]\\d{0,2})?"))
                 .map(service -> new Instance(
@@ -28,7 +28,7 @@ record Instance(Service service, int number) {
     }
 
     /** The name of its log and of its entry in the state file: {@code payment-service}, {@code payment-service-2}. */
-    String label() {
+    public String label() {
         return isFirst() ? service.label() : service.label() + "-" + number;
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Tokens for the services of this machine, which share the secret in {@code .warren/secrets/tokens}. */
-record LocalTokens(Home home) {
+public record LocalTokens(Home home) {
 
     private static final String SECRET = "tokens";
 
@@ -19,13 +19,13 @@ record LocalTokens(Home home) {
     private static final Duration A_DAY = Duration.ofDays(1);
 
     /** The file with the secret; it is generated at its first use. */
-    Path secretFile() {
+    public Path secretFile() {
         home.secret(SECRET);
         return home.secrets().resolve(SECRET);
     }
 
     /** @throws LocalException {@code NO_SECRET} if the file cannot be read, or holds one that services refuse */
-    static TokenSigner signer(Path secretFile) {
+    public static TokenSigner signer(Path secretFile) {
         try {
             return new TokenSigner(new SigningSecret(new TextFile(secretFile).read()), Clock.systemUTC());
         } catch (LocalException | ConfigurationException e) {

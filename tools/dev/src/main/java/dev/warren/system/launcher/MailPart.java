@@ -23,7 +23,7 @@ public record MailPart(Home home) {
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration STOP = Duration.ofSeconds(10);
 
-    boolean isRunning(Mail mail) {
+    public boolean isRunning(Mail mail) {
         return mail.process().isAlive();
     }
 
@@ -73,7 +73,7 @@ public record MailPart(Home home) {
     }
 
     /** Whether it ended by itself. */
-    boolean stop(Mail mail) {
+    public boolean stop(Mail mail) {
         return mail.process().stop(STOP);
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** While open, no other command changes what runs here. The operating system lets go of it when this process dies. */
-final class OneAtATime implements AutoCloseable {
+public final class OneAtATime implements AutoCloseable {
     private final FileChannel lock;
 
     private OneAtATime(FileChannel lock) {
@@ -17,7 +17,7 @@ final class OneAtATime implements AutoCloseable {
     }
 
     /** @throws LocalException {@code BUSY} when another command is at work */
-    static OneAtATime in(Home home) {
+    public static OneAtATime in(Home home) {
         Path file = home.local().resolve("lock");
         try {
             Files.createDirectories(home.local());

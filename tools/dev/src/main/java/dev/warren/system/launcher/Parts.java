@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Map;
 
 /** All parts of the system on this machine. */
-record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail, ServicePart services) {
+public record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail, ServicePart services) {
 
-    static Parts of(Home home, Map<String, String> environment) {
+    public static Parts of(Home home, Map<String, String> environment) {
         DatabasePart database = new DatabasePart(home, environment);
         return new Parts(
                 home, new BrokerPart(home, environment), database, new MailPart(home), new ServicePart(home, database));
     }
 
-    StripePart stripe() {
+    public StripePart stripe() {
         return new StripePart(home);
     }
 
     /** The names of the parts that do not run of those that were started last; empty when everything does. */
-    List<String> missing(State state) {
+    public List<String> missing(State state) {
         return missing(state, Scale.of(state));
     }
 
     /** The same for another number of instances. */
-    List<String> missing(State state, Scale scale) {
+    public List<String> missing(State state, Scale scale) {
         List<String> missing = new ArrayList<>();
         if (state.startedBroker() == null || !broker.isRunning(state.broker())) {
             missing.add("broker");
@@ -51,7 +51,7 @@ record Parts(Home home, BrokerPart broker, DatabasePart database, MailPart mail,
     }
 
     /** Whether anything of ours runs, also what a killed {@code up} could not write down any more. */
-    boolean anythingRuns(State state) {
+    public boolean anythingRuns(State state) {
         return broker.isOursRunning()
                 || database.isOursRunning()
                 || stripe().running().isPresent()

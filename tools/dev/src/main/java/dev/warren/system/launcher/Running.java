@@ -41,7 +41,7 @@ public final class Running {
     }
 
     /** As much of it as runs, for what matters most when something does not. */
-    static Running partlyIn(Home home) {
+    public static Running partlyIn(Home home) {
         return new Running(home, StateFile.of(home).read());
     }
 
@@ -50,12 +50,12 @@ public final class Running {
     }
 
     /** Every service that belongs to it, whether it runs or not. */
-    List<Service> services() {
+    public List<Service> services() {
         return state.all();
     }
 
     /** Those of them that stand on the engine. */
-    List<Participant> participants() {
+    public List<Participant> participants() {
         return services().stream()
                 .filter(service ->
                         service.described().isOfEngine() || letters(service).isPresent())
@@ -65,12 +65,12 @@ public final class Running {
     }
 
     /** @throws LocalException {@code NOT_RUNNING} when no instance of the service runs */
-    Edge edge(Service service) {
+    public Edge edge(Service service) {
         return edge(url(service));
     }
 
     /** Empty if the service does not keep them as the engine does. */
-    Optional<Letters> letters(Service service) {
+    public Optional<Letters> letters(Service service) {
         var described = service.described();
         if (described.isOfEngine()) {
             return Optional.of(new Letters.AtEdge(edge(service)));
@@ -97,7 +97,7 @@ public final class Running {
      * @param query empty, or beginning with a question mark
      * @throws LocalException {@code NOT_RUNNING} when no instance of order-service runs
      */
-    EventSource events(String query, EventSource.Listener listener) {
+    public EventSource events(String query, EventSource.Listener listener) {
         return new EventSource(
                 HttpClient.newHttpClient(),
                 URI.create(url(Service.ORDER) + "/events" + query),
@@ -111,7 +111,7 @@ public final class Running {
      *
      * @throws LocalException {@code NOT_RUNNING} when the broker does not run
      */
-    ConnectionFactory administrator() {
+    public ConnectionFactory administrator() {
         if (Parts.of(home, System.getenv()).missing(state).contains("broker")) {
             throw notRunning("broker");
         }
@@ -124,7 +124,7 @@ public final class Running {
     }
 
     /** How many wait in each of these queues. */
-    Map<String, Long> messages(List<String> queues) {
+    public Map<String, Long> messages(List<String> queues) {
         return queues.isEmpty()
                 ? Map.of()
                 : admin().queues(state.broker().vhost()).stream()
@@ -132,7 +132,7 @@ public final class Running {
                         .collect(Collectors.toMap(QueueView::name, QueueView::messages));
     }
 
-    RabbitAdmin admin() {
+    public RabbitAdmin admin() {
         return new BrokerPart(home, System.getenv()).admin(state.broker());
     }
 
@@ -189,7 +189,7 @@ public final class Running {
         return pids;
     }
 
-    String whereToLookNext() {
+    public String whereToLookNext() {
         return """
                 Look next at
                   %-22s the live page: these orders, sample orders, and a tour

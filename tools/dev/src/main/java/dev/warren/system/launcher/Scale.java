@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How many instances of each service there are to be. Immutable. */
-record Scale(Map<Service, Integer> counts) {
+public record Scale(Map<Service, Integer> counts) {
     static final int MOST = 20;
 
-    Scale {
+    public Scale {
         counts = Map.copyOf(counts);
     }
 
     /** As many as were started last, and at least one of each. */
-    static Scale of(State state) {
+    public static Scale of(State state) {
         var counts = new HashMap<Service, Integer>();
         state.all().forEach(service -> counts.put(service, 1));
         state.instances().forEach(instance -> counts.merge(instance.service(), instance.number(), Integer::max));
@@ -30,7 +30,7 @@ record Scale(Map<Service, Integer> counts) {
      *
      * @throws LocalException {@code SCALE_INVALID}
      */
-    Scale with(Map<String, Integer> asked) {
+    public Scale with(Map<String, Integer> asked) {
         var changed = new HashMap<>(counts);
         asked.forEach((name, count) -> {
             if (count < 1 || count > MOST) {
@@ -52,7 +52,7 @@ record Scale(Map<Service, Integer> counts) {
                                 .formatted(services().map(Service::label).collect(Collectors.joining(", ")), name)));
     }
 
-    int of(Service service) {
+    public int of(Service service) {
         return counts.getOrDefault(service, 0);
     }
 
@@ -60,7 +60,7 @@ record Scale(Map<Service, Integer> counts) {
         return counts.keySet().stream().sorted(Comparator.comparingInt(Service::place));
     }
 
-    List<Instance> instances() {
+    public List<Instance> instances() {
         return services()
                 .flatMap(service ->
                         IntStream.rangeClosed(1, of(service)).mapToObj(number -> new Instance(service, number)))

@@ -1,5 +1,6 @@
 package dev.warren.system.launcher;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.warren.local.BuiltJar;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
@@ -13,18 +14,18 @@ import java.util.stream.IntStream;
  *
  * @param place from 0; those of the project come first, guests after them
  */
-record Service(DescribedService described, int place) {
+public record Service(DescribedService described, int place) {
 
     private static final List<String> COLOURS = List.of("cyan", "yellow", "green", "magenta", "blue", "red");
 
     /** Those of the project: every module that is one. */
-    static final List<Service> ALL = IntStream.range(0, SystemTopology.SERVICES.size())
+    public static final List<Service> ALL = IntStream.range(0, SystemTopology.SERVICES.size())
             .mapToObj(place -> new Service(SystemTopology.SERVICES.get(place), place))
             .toList();
 
-    static final Service ORDER = named("order-service", ALL);
+    public static final Service ORDER = named("order-service", ALL);
     static final Service USER = named("user-service", ALL);
-    static final Service PAYMENT = named("payment-service", ALL);
+    public static final Service PAYMENT = named("payment-service", ALL);
 
     static Service named(String label, List<Service> services) {
         return services.stream()
@@ -34,11 +35,11 @@ record Service(DescribedService described, int place) {
     }
 
     /** The name by which everybody knows it; also its user on the broker. */
-    String label() {
+    public String label() {
         return described.participant().name();
     }
 
-    int port() {
+    public int port() {
         return SystemTopology.FIRST_PORT + place;
     }
 
@@ -48,12 +49,13 @@ record Service(DescribedService described, int place) {
     }
 
     /** In which it is shown on a terminal that has colours. */
-    String colour() {
+    public String colour() {
         return COLOURS.get(place % COLOURS.size());
     }
 
     /** Whether it was brought along by {@code --with}. */
-    boolean isGuest() {
+    @JsonIgnore
+    public boolean isGuest() {
         return !ALL.contains(this);
     }
 
@@ -66,7 +68,7 @@ record Service(DescribedService described, int place) {
     }
 
     /** How the others know an instance on that port. */
-    String at(int instancePort) {
+    public String at(int instancePort) {
         return label() + "@" + instancePort;
     }
 

@@ -222,7 +222,7 @@ public final class ServicePart {
     }
 
     /** Of an instance on that port, for somebody without much patience. */
-    Edge edge(int port, State state) {
+    public Edge edge(int port, State state) {
         var edge = new Edge(URI.create(state.url(port))).within(PATIENCE);
         return new LocalTokens(home).ours(state).map(edge::with).orElse(edge);
     }
@@ -236,7 +236,7 @@ public final class ServicePart {
         }
     }
 
-    static String trouble(JsonNode health) {
+    public static String trouble(JsonNode health) {
         JsonNode details = health.path("details").path("messaging").path("details");
         return Stream.of("database", "broker")
                 .filter(part -> details.hasNonNull(part))
@@ -246,7 +246,7 @@ public final class ServicePart {
     }
 
     /** Blocks until the process is gone; whether it ended by itself. */
-    boolean stop(ServiceRun run) {
+    public boolean stop(ServiceRun run) {
         return run.process().stop(STOP);
     }
 }

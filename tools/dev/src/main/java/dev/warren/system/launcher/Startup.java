@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** One run of {@code up}: starts the parts that do not run, in the order in which they need each other. */
-final class Startup {
+public final class Startup {
     private final Parts parts;
     private final StateFile file;
     private final Steps steps;
@@ -18,7 +18,7 @@ final class Startup {
     private final State before;
     private State state;
 
-    Startup(Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before) {
+    public Startup(Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before) {
         this.parts = parts;
         this.file = file;
         this.steps = steps;
@@ -29,7 +29,7 @@ final class Startup {
     }
 
     /** @param forgetful whether a broker that is not ours must forget what it holds of earlier runs */
-    State run(boolean forgetful) {
+    public State run(boolean forgetful) {
         boolean mailIsMissing = before.startedMail() == null || !parts.mail().isRunning(before.mail());
         List<Instance> missing = scale.instances().stream()
                 .filter(instance -> !before.runs(instance))

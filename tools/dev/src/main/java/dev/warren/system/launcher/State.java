@@ -1,5 +1,6 @@
 package dev.warren.system.launcher;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.local.RunningProcess;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls whether all of it speaks TLS
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record State(
+public record State(
         @JsonProperty("broker") @Nullable Broker startedBroker,
         @JsonProperty("database") @Nullable Database startedDatabase,
         @JsonProperty("mail") @Nullable Mail startedMail,
@@ -32,29 +33,29 @@ record State(
         List<Service> guests,
         boolean secured,
         boolean tls) {
-    static final State NOTHING = new State(null, null, null, Map.of(), List.of(), false, false);
+    public static final State NOTHING = new State(null, null, null, Map.of(), List.of(), false, false);
 
-    State {
+    public State {
         // An earlier release did not know any.
         guests = List.copyOf(Objects.requireNonNullElse(guests, List.of()));
     }
 
     /** For those who know that it is there. */
-    Broker broker() {
+    public Broker broker() {
         return Objects.requireNonNull(startedBroker, "there is no broker yet");
     }
 
     /** For those who know that it is there. */
-    Database database() {
+    public Database database() {
         return Objects.requireNonNull(startedDatabase, "there is no database yet");
     }
 
     /** For those who know that it is there. */
-    Mail mail() {
+    public Mail mail() {
         return Objects.requireNonNull(startedMail, "there is no mail sink yet");
     }
 
-    enum BrokerKind {
+    public enum BrokerKind {
         /** Named by WARREN_AMQP_URI; not ours to stop. */
         NAMED,
         /** It was on port 5672 already; not ours to stop. */
@@ -69,7 +70,7 @@ record State(
      * @param process of a private node, otherwise null
      * @param peers the other nodes of a cluster of ours
      */
-    record Broker(
+    public record Broker(
             BrokerKind kind,
             String host,
             int port,
@@ -79,7 +80,7 @@ record State(
             @Nullable RunningProcess process,
             List<Peer> peers) {
 
-        Broker {
+        public Broker {
             peers = List.copyOf(Objects.requireNonNullElse(peers, List.of()));
         }
 
@@ -100,23 +101,25 @@ record State(
             return Stream.concat(Stream.of(ofFirst), peers.stream().map(ofPeer)).collect(Collectors.joining(","));
         }
 
-        boolean isOurs() {
+        @JsonIgnore
+        public boolean isOurs() {
             return kind == BrokerKind.CONTAINER || kind == BrokerKind.NODE;
         }
     }
 
     /** Another node of the broker, on this machine. */
-    record Peer(String label, int port, String managementUrl, RunningProcess process) {}
+    public record Peer(String label, int port, String managementUrl, RunningProcess process) {}
 
     /**
      * @param urls by service, without credentials
      * @param process of our own server, or null when every URL was given
      */
-    record Database(Map<String, String> urls, @Nullable RunningProcess process) {}
+    public record Database(
+            Map<String, String> urls, @Nullable RunningProcess process) {}
 
-    record Mail(int smtpPort, String url, RunningProcess process) {}
+    public record Mail(int smtpPort, String url, RunningProcess process) {}
 
-    record ServiceRun(int port, RunningProcess process) {}
+    public record ServiceRun(int port, RunningProcess process) {}
 
     State with(Broker newBroker) {
         return new State(newBroker, startedDatabase, startedMail, services, guests, secured, tls);
@@ -136,34 +139,34 @@ record State(
         return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls);
     }
 
-    State with(List<Service> newGuests) {
+    public State with(List<Service> newGuests) {
         return new State(startedBroker, startedDatabase, startedMail, services, newGuests, secured, tls);
     }
 
     /** Has this JVM trust what runs. To be called before it asks anything. */
-    void trustHere(Home home) {
+    public void trustHere(Home home) {
         if (tls) {
             home.certificates().useHere();
         }
     }
 
     /** Where a service answers on this machine. */
-    String url(int port) {
+    public String url(int port) {
         return (tls ? "https" : "http") + "://127.0.0.1:" + port;
     }
 
-    State without(Instance instance) {
+    public State without(Instance instance) {
         Map<String, ServiceRun> runs = new LinkedHashMap<>(services);
         runs.remove(instance.label());
         return new State(startedBroker, startedDatabase, startedMail, runs, guests, secured, tls);
     }
 
     /** Every service that belongs to it, whether it runs or not. */
-    List<Service> all() {
+    public List<Service> all() {
         return Stream.concat(Service.ALL.stream(), guests.stream()).toList();
     }
 
-    List<Instance> instances() {
+    public List<Instance> instances() {
         return services.keySet().stream()
                 .map(label -> Instance.of(label, all()))
                 .flatMap(Optional::stream)
@@ -173,12 +176,12 @@ record State(
     }
 
     /** The last start of an instance that is among {@link #instances()}. */
-    ServiceRun run(Instance instance) {
+    public ServiceRun run(Instance instance) {
         return started(instance).orElseThrow();
     }
 
     /** The last start of an instance; empty if there was none. */
-    Optional<ServiceRun> started(Instance instance) {
+    public Optional<ServiceRun> started(Instance instance) {
         return Optional.ofNullable(services.get(instance.label()));
     }
 
@@ -190,7 +193,7 @@ record State(
                 .findFirst();
     }
 
-    boolean runs(Instance instance) {
+    public boolean runs(Instance instance) {
         return started(instance).filter(run -> run.process().isAlive()).isPresent();
     }
 }

@@ -9,15 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** {@code .warren/state.json}: written after every part that was started, so that even a killed {@code up} can be undone. */
-record StateFile(Path path) {
+public record StateFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static StateFile of(Home home) {
+    public static StateFile of(Home home) {
         return new StateFile(home.local().resolve("state.json"));
     }
 
     /** What was written last, or {@link State#NOTHING}. */
-    State read() {
+    public State read() {
         if (!Files.exists(path)) {
             return State.NOTHING;
         }
@@ -31,11 +31,11 @@ record StateFile(Path path) {
         }
     }
 
-    void write(State state) {
+    public void write(State state) {
         PrivateFile.writeJson(path, state);
     }
 
-    void delete() {
+    public void delete() {
         Folders.delete(path);
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Progress, one line a step: what, then what came of it and how long it took. In a terminal the seconds of a long step are counted. Thread-safe. */
-final class Steps {
+public final class Steps {
     private static final int COUNTED_FROM = 2;
 
     private final PrintStream out;
@@ -15,17 +15,17 @@ final class Steps {
     private String label = "";
     private boolean lineIsOpen;
 
-    Steps() {
+    public Steps() {
         this(System.out, Boolean.getBoolean("warren.terminal"));
     }
 
-    Steps(PrintStream out, boolean isTerminal) {
+    public Steps(PrintStream out, boolean isTerminal) {
         this.out = out;
         this.isTerminal = isTerminal;
     }
 
     /** Says what begins, does it, and says what came of it. */
-    void step(String what, Supplier<String> work) {
+    public void step(String what, Supplier<String> work) {
         long start = System.nanoTime();
         begin(what);
         String outcome;
@@ -47,7 +47,7 @@ final class Steps {
     }
 
     /** A line of its own within a step. */
-    synchronized void note(String line) {
+    public synchronized void note(String line) {
         closeLine();
         out.println("      " + line);
     }

@@ -22,16 +22,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The stand-in for Stripe, in a small process of its own. Its books belong to the databases: it is wanted as long as they are there. */
-record StripePart(Home home) {
-    static final String NAME = "Stripe's stand-in";
-    static final URI URL = URI.create("http://127.0.0.1:12111");
+public record StripePart(Home home) {
+    public static final String NAME = "Stripe's stand-in";
+    public static final URI URL = URI.create("http://127.0.0.1:12111");
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    Path folder() {
+    public Path folder() {
         return home.local().resolve("stripe");
     }
 
-    boolean isWanted() {
+    public boolean isWanted() {
         return Files.isDirectory(folder());
     }
 
@@ -39,13 +39,13 @@ record StripePart(Home home) {
         return isWanted() && running().isEmpty();
     }
 
-    Optional<RunningProcess> running() {
+    public Optional<RunningProcess> running() {
         return PrivateFile.readJson(folder().resolve("process.json"), RunningProcess.class, "STATE_UNREADABLE")
                 .filter(RunningProcess::isAlive);
     }
 
     /** For commands that count on the simulated provider's cards and switches. */
-    void refuse(String command) {
+    public void refuse(String command) {
         if (isWanted()) {
             throw new LocalException(
                     "NOT_SIMULATED",
@@ -81,7 +81,7 @@ record StripePart(Home home) {
         return process;
     }
 
-    static boolean stop(RunningProcess process) {
+    public static boolean stop(RunningProcess process) {
         return process.stop(PATIENCE);
     }
 

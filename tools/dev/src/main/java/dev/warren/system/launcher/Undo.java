@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Stops whatever was started since, the last first, when {@code up} fails or is interrupted. Starting and undoing exclude
  * each other, so that nothing is started behind the back of an undo. Thread-safe.
  */
-final class Undo {
+public final class Undo {
     private final Deque<Runnable> lastFirst = new ConcurrentLinkedDeque<>();
     private final Runnable afterwards;
     private final ReadWriteLock turns = new ReentrantReadWriteLock();
@@ -27,7 +27,7 @@ final class Undo {
      *
      * @param afterwards what remains to be done when everything is stopped
      */
-    static Undo armed(Runnable afterwards) {
+    public static Undo armed(Runnable afterwards) {
         Undo undo = new Undo(afterwards);
         Runtime.getRuntime().addShutdownHook(new Thread(undo::run, "undo"));
         return undo;
@@ -49,7 +49,7 @@ final class Undo {
     }
 
     /** What was started stays. */
-    synchronized void keepAll() {
+    public synchronized void keepAll() {
         over = true;
     }
 
@@ -58,7 +58,7 @@ final class Undo {
      *
      * @return false when that was done before, because the user had interrupted the command
      */
-    synchronized boolean run() {
+    public synchronized boolean run() {
         if (over) {
             return false;
         }

@@ -1,4 +1,4 @@
-/** Brings everything up on this machine, shows it, and takes it down: broker, database, mail sink and the four services. */
+/** Starts, finds and stops the local processes: broker, database, mail sink and services. */
 @NullMarked
 package dev.warren.system.launcher;
 

@@ -1,9 +1,9 @@
 package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
-import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Site;
 import dev.warren.system.text.Progress;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.launcher.WritingCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;

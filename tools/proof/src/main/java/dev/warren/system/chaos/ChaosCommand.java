@@ -1,9 +1,9 @@
 package dev.warren.system.chaos;
 
 import dev.warren.system.chaos.Schedule.Plan;
+import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.launcher.WritingCommand;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import dev.warren.system.text.Progress;

@@ -2,7 +2,7 @@ package dev.warren.system.simulation;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.warren.system.launcher.WritingCommand;
+import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.text.Progress;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

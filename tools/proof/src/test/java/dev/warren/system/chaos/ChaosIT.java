@@ -2,9 +2,9 @@ package dev.warren.system.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.BesideTheSharedRig;
 import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.launcher.Guests;
+import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import dev.warren.system.text.Progress;

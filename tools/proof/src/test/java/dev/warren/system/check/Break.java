@@ -189,7 +189,7 @@ public enum Break {
         return copy.evidence();
     }
 
-    Set<Invariant> told() {
+    public Set<Invariant> told() {
         return told;
     }
 }

@@ -3,7 +3,7 @@ package dev.warren.system.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.FailPoint;
-import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;

@@ -3,8 +3,8 @@ package dev.warren.system.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import dev.warren.system.NeedsNoSystem;
 import dev.warren.system.node.NodePrograms;
+import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

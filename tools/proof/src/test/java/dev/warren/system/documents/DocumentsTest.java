@@ -2,7 +2,6 @@ package dev.warren.system.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.warren.system.NeedsNoSystem;
+import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.warren.system.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Await;
-import dev.warren.system.launcher.SettingsCommand;
+import dev.warren.system.commands.SettingsCommand;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;

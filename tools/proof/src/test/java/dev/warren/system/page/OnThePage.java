@@ -1,6 +1,6 @@
 package dev.warren.system.page;
 
-import dev.warren.system.BesideTheSharedRig;
+import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.SharedRig;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

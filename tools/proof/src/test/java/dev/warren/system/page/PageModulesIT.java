@@ -2,8 +2,8 @@ package dev.warren.system.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.NeedsNoSystem;
 import dev.warren.system.node.NodePrograms;
+import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.options.ColorScheme;
-import dev.warren.system.launcher.OrderIds;
+import dev.warren.system.commands.OrderIds;
 import dev.warren.system.load.Load;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Rig;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.system.NeedsNoSystem;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package dev.warren.system.rig;
 
-import dev.warren.system.BesideTheSharedRig;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;

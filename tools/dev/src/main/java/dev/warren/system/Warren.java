@@ -1,0 +1,169 @@
+package dev.warren.system;
+
+import dev.warren.local.LocalException;
+import dev.warren.messaging.database.Failures;
+import dev.warren.system.commands.CheckCommand;
+import dev.warren.system.commands.DeadLettersCommand;
+import dev.warren.system.commands.DemoCommand;
+import dev.warren.system.commands.Down;
+import dev.warren.system.commands.ListenerCommand;
+import dev.warren.system.commands.LogsCommand;
+import dev.warren.system.commands.NewCommand;
+import dev.warren.system.commands.OrdersCommand;
+import dev.warren.system.commands.PricesCommand;
+import dev.warren.system.commands.RecordCommand;
+import dev.warren.system.commands.ReplayCommand;
+import dev.warren.system.commands.SettingsCommand;
+import dev.warren.system.commands.Status;
+import dev.warren.system.commands.TokenCommand;
+import dev.warren.system.commands.TopologyCommand;
+import dev.warren.system.commands.TourCommand;
+import dev.warren.system.commands.Up;
+import dev.warren.system.commands.WatchCommand;
+import dev.warren.system.commands.WritingCommand;
+import dev.warren.system.documents.DocumentsCommand;
+import dev.warren.system.text.Typed;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.UUID;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The one command: what follows {@code ./warren}, save {@code test}, which the script runs itself. */
+@Command(
+        name = "warren",
+        description = "Orders over RabbitMQ, on this machine.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            Up.class,
+            Down.class,
+            Status.class,
+            DemoCommand.class,
+            TourCommand.class,
+            WatchCommand.class,
+            LogsCommand.class,
+            SettingsCommand.class,
+            CheckCommand.class,
+            OrdersCommand.class,
+            PricesCommand.class,
+            DeadLettersCommand.class,
+            RecordCommand.class,
+            ReplayCommand.class,
+            ListenerCommand.class,
+            TokenCommand.class,
+            NewCommand.class,
+            TopologyCommand.class,
+            DocumentsCommand.class
+        })
+public final class Warren {
+    private Warren() {}
+
+    public static void main(String[] arguments) {
+        System.exit(commandLine().execute(arguments));
+    }
+
+    static CommandLine commandLine() {
+        var warren = new CommandLine(new Warren());
+        // The module proof depends on this one, so it registers its commands as services.
+        ServiceLoader.load(WritingCommand.class).forEach(warren::addSubcommand);
+        warren.addSubcommand(new TestCommand()).addSubcommand(new Help());
+        withHelp(warren);
+        warren.registerConverter(UUID.class, Typed::id).registerConverter(Instant.class, Typed::time);
+        var usual = warren.getParameterExceptionHandler();
+        warren.setParameterExceptionHandler((wrong, arguments) -> {
+            // For the types that it knows, picocli names their classes.
+            String plain = String.valueOf(wrong.getMessage())
+                    .replaceFirst("cannot convert ('.*') to .*?\\(java[\\w.]+: (.*)\\)", "$1: $2");
+            return usual.handleParseException(
+                    plain.equals(wrong.getMessage()) ? wrong : new ParameterException(wrong.getCommandLine(), plain),
+                    arguments);
+        });
+        return warren.setExecutionExceptionHandler((failure, command, parsed) -> {
+            if (failure instanceof LocalException expected) {
+                command.getErr().println(expected.getMessage());
+            } else if (failure instanceof ConnectException || failure.getCause() instanceof ConnectException) {
+                command.getErr()
+                        .println("NOT_REACHED: a part of Warren does not answer: ./warren status tells which,"
+                                + " and ./warren up starts it.");
+            } else {
+                command.getErr().println("FAILED: " + Failures.inWords(failure) + kept(failure));
+            }
+            return 1;
+        });
+    }
+
+    /** The stack trace is for whoever reports a defect. */
+    private static String kept(Exception failure) {
+        try {
+            Path file = Files.createTempFile("warren-failure-", ".txt");
+            try (var trace = new PrintWriter(Files.newBufferedWriter(file))) {
+                failure.printStackTrace(trace);
+            }
+            return " (details: " + file + ")";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Picocli's own looks at the first word only. */
+    @Command(name = "help", helpCommand = true, description = "Show the help of a command, such as: help listener add.")
+    static final class Help implements Runnable {
+        @Spec
+        private CommandSpec spec;
+
+        @Parameters(paramLabel = "COMMAND")
+        private List<String> words = List.of();
+
+        @Override
+        public void run() {
+            CommandLine command = spec.parent().commandLine();
+            for (String word : words) {
+                CommandLine below = command.getSubcommands().get(word);
+                if (below == null) {
+                    throw new ParameterException(command, "Unknown subcommand '" + word + "'.");
+                }
+                command = below;
+            }
+            command.usage(spec.commandLine().getOut());
+        }
+    }
+
+    /** Here for its help alone. */
+    @Command(name = "test", description = "Run the tests, with one real broker for all. Other options go to Maven.")
+    @SuppressWarnings("unused") // the script reads the options
+    static final class TestCommand {
+        @Option(names = "--against-compose", description = "Test the containers that run: orders, restarts and growth.")
+        private boolean againstCompose;
+
+        @Option(
+                names = "--upgrade-from",
+                paramLabel = "TAG",
+                description = "Let that version (any git reference) give way to this one under load.")
+        private String older;
+    }
+
+    /** {@code --help} is understood everywhere, as well as {@code help COMMAND}. */
+    private static void withHelp(CommandLine command) {
+        if (!(command.getCommand() instanceof HelpCommand)) {
+            command.getCommandSpec()
+                    .addOption(OptionSpec.builder("-h", "--help")
+                            .usageHelp(true)
+                            .description("Show this help and exit.")
+                            .build());
+            command.getSubcommands().values().forEach(Warren::withHelp);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.warren.system.commands;
+
+import dev.warren.system.check.Invariant;
+import dev.warren.system.check.Violation;
+import dev.warren.system.check.collect.Quiescence;
+import dev.warren.system.check.collect.Shares;
+import dev.warren.system.launcher.Home;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Checks the running system's books against each other. Writes nothing. */
+@Command(
+        name = "check",
+        description =
+                "Wait until nothing is under way, then check that orders, credit, money, messages and notifications agree.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:everything that can be told holds", "1:something does not"})
+public final class CheckCommand extends WritingCommand {
+
+    @Mixin
+    private Which which;
+
+    @Option(
+            names = "--within",
+            paramLabel = "SECONDS",
+            defaultValue = "120",
+            description = "How long it may take to come to rest (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Option(
+            names = "--quiet-for",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "How long it must rest; the broker's figures are up to 5 s old (default: ${DEFAULT-VALUE}).")
+    private int interval;
+
+    @Override
+    public Integer call() {
+        var system = which.live();
+        PrintWriter out = out();
+        var violations = new AtomicLong();
+        boolean lacksBooks = system.stripe().get().isEmpty()
+                && system.count(
+                                "payment-service",
+                                "select count(*) from payments where starts_with(capture_reference, 'pi_')")
+                        > 0;
+        List<Invariant> untold = lacksBooks ? List.of(Invariant.I5, Invariant.I6, Invariant.I8) : List.of();
+        untold.forEach(it -> out.println("%s cannot be told without Stripe's books: %s".formatted(it, it.text())));
+        Consumer<Violation> found = violation -> {
+            if (untold.contains(violation.invariant())) {
+                return;
+            }
+            violations.incrementAndGet();
+            out.println(violation);
+        };
+        new Quiescence(system, Duration.ofSeconds(interval))
+                .await(Duration.ofSeconds(seconds))
+                .forEach(found);
+        Shares.Outcome outcome =
+                Shares.check(system, ChangedLimits.of(Home.here().settings(which.isCompose())), found);
+        outcome.unknown()
+                .forEach((invariant, lacks) -> out.println("%s cannot be told, or not wholly, without %s: %s"
+                        .formatted(invariant, lacks, invariant.text())));
+        system.foreignQueues().forEach(queue -> out.println("not ours, not checked: " + queue));
+        out.println("orders %s, violations %s".formatted(outcome.orders(), violations.get()));
+        return violations.get() == 0 ? 0 : 1;
+    }
+}

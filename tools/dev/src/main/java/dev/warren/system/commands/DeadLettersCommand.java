@@ -1,0 +1,270 @@
+package dev.warren.system.commands;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.Await;
+import dev.warren.local.LocalException;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Letters;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.text.Progress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** What the services could not handle, from the command line: the operations of {@code /dead-letters} on the running system. */
+@Command(
+        name = "dead-letters",
+        description = "List, show, redrive or discard what the services could not handle.",
+        subcommands = HelpCommand.class)
+public final class DeadLettersCommand extends WritingCommand {
+
+    private static final Duration ANSWER = Duration.ofSeconds(20);
+    private static final Duration REDRIVE = Duration.ofHours(1);
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "say which: list, show, forecast, redrive or discard");
+    }
+
+    /** The running services, each with its dead letters. */
+    static final class Holders {
+
+        @Option(
+                names = "--service",
+                paramLabel = "NAME",
+                description = "Only those of this service, for example order-service (default: all).")
+        private String only;
+
+        /** Of those that stand on the engine, by service. */
+        Map<String, Letters> letters() {
+            var running = Running.partlyIn(Home.here());
+            var all = new LinkedHashMap<String, Letters>();
+            chosen(running).forEach(service -> running.letters(service).ifPresent(it -> all.put(service.label(), it)));
+            return all;
+        }
+
+        /** How many messages others have left in their dead-letter queues, by queue. */
+        Map<String, Long> queues() {
+            var running = Running.partlyIn(Home.here());
+            return running.messages(chosen(running).stream()
+                    .filter(service -> running.letters(service).isEmpty())
+                    .map(service -> service.described().participant().deadQueue())
+                    .toList());
+        }
+
+        private List<Service> chosen(Running running) {
+            List<Service> chosen = running.services().stream()
+                    .filter(service -> only == null || only.equals(service.label()))
+                    .toList();
+            if (chosen.isEmpty()) {
+                throw new LocalException(
+                        "UNKNOWN_SERVICE",
+                        "--service must be one of %s but was %s"
+                                .formatted(
+                                        running.services().stream()
+                                                .map(Service::label)
+                                                .collect(Collectors.joining(", ")),
+                                        only));
+            }
+            return chosen;
+        }
+
+        /** The service that has a dead letter: ids are unique, so there is one at most. */
+        Letters of(UUID id) {
+            for (Letters letters : letters().values()) {
+                if (letters.find(id).isPresent()) {
+                    return letters;
+                }
+            }
+            throw new LocalException(
+                    "NOT_FOUND", "no service has a dead letter " + id + ": ./warren dead-letters list");
+        }
+    }
+
+    /** Which dead letters. */
+    static final class Matching {
+
+        @Option(
+                names = "--type",
+                paramLabel = "TYPE",
+                description = "Only messages of this type, for example order.placed.v1.")
+        private String type;
+
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Only those whose reason holds this text.")
+        private String reason;
+
+        Filter filter(Optional<DeadLetter.Status> status) {
+            return new Filter(status, Optional.ofNullable(type), Optional.ofNullable(reason));
+        }
+    }
+
+    @Command(name = "list", description = "List dead letters, newest first.")
+    int list(
+            @Mixin Holders holders,
+            @Mixin Matching which,
+            @Option(
+                            names = "--status",
+                            defaultValue = "PARKED",
+                            description = "PARKED, REDRIVEN, HANDLED or DISCARDED (default: ${DEFAULT-VALUE}).")
+                    DeadLetter.Status status,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "50",
+                            description = "How many of each service at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        if (limit < 1 || limit > 200) {
+            throw new LocalException("BAD_OPTION", "--limit must be 1..200 but was " + limit);
+        }
+        for (var service : holders.letters().entrySet()) {
+            JsonNode page = service.getValue().list(which.filter(Optional.of(status)), limit);
+            boolean more = page.hasNonNull("nextCursor");
+            out().printf("%s: %s%s%n", service.getKey(), page.get("items").size(), more ? " and more" : "");
+            for (JsonNode letter : page.get("items")) {
+                out().printf(
+                                "  %s  %s  %s  %s after %s %s: %s%n",
+                                letter.get("id").asText(),
+                                letter.get("lastFailedAt").asText(),
+                                letter.get("type").asText("no type"),
+                                letter.get("status").asText(),
+                                letter.get("attempts").asLong(),
+                                letter.get("attempts").asLong() == 1 ? "attempt" : "attempts",
+                                letter.get("reason").asText());
+            }
+        }
+        holders.queues().forEach((queue, messages) -> out().printf("%s: %s, as the broker tells%n", queue, messages));
+        return 0;
+    }
+
+    @Command(name = "show", description = "Show a dead letter: body, headers, history, and what was done about it.")
+    int show(@Mixin Holders holders, @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id) {
+        out().println(holders.of(id).find(id).orElseThrow().toPrettyString());
+        return 0;
+    }
+
+    @Command(name = "discard", description = "Mark a dead letter as one that need not be handled.")
+    int discard(
+            @Mixin Holders holders,
+            @Parameters(paramLabel = "ID", description = "As list shows it.") UUID id,
+            @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept in the audit.")
+                    String reason) {
+        if (reason.isBlank()) {
+            throw new LocalException("BAD_OPTION", "--reason must say why the message need not be handled");
+        }
+        JsonNode letter = holders.of(id).discard(id, reason);
+        out().println(id + " " + letter.get("status").asText());
+        return 0;
+    }
+
+    @Command(name = "forecast", description = "Tell what redrive --all would do, without doing anything.")
+    int forecast(@Mixin Holders holders, @Mixin Matching which) {
+        holders.letters()
+                .forEach((service, letters) ->
+                        out().println(service + ": " + letters.forecast(which.filter(Optional.empty()))));
+        return 0;
+    }
+
+    /** Either names or all. */
+    static final class Target {
+
+        @Parameters(paramLabel = "ID", description = "As list shows it.", arity = "1..*")
+        private List<UUID> ids;
+
+        @Option(
+                names = "--all",
+                required = true,
+                description = "Every parked one that matches --service, --type and --reason.")
+        private boolean all;
+    }
+
+    @Command(
+            name = "redrive",
+            description =
+                    "Redrive dead letters to their service: those named, or with --all every parked one that matches"
+                            + " (one first, then ten, then the rest; stops at the first that fails again).",
+            exitCodeListHeading = "Exit codes:%n",
+            exitCodeList = {"0:all were handled", "1:one failed again, or could not be sent"})
+    int redrive(
+            @Mixin Holders holders,
+            @Mixin Matching which,
+            @ArgGroup(multiplicity = "1") Target target,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "Also those so old that the inbox may have forgotten whether they were handled.")
+                    boolean force) {
+        boolean handled = true;
+        if (target.all) {
+            for (var service : holders.letters().entrySet()) {
+                handled &= unlessRefused(
+                        service.getKey(),
+                        () -> all(service.getKey(), service.getValue(), which.filter(Optional.empty()), force));
+            }
+        } else {
+            for (UUID id : target.ids) {
+                var letters = holders.of(id);
+                handled &= unlessRefused(id.toString(), () -> one(letters, id, force));
+            }
+        }
+        return handled ? 0 : 1;
+    }
+
+    /** A refusal is told, and the next has its turn. */
+    private boolean unlessRefused(String what, BooleanSupplier redrive) {
+        try {
+            return redrive.getAsBoolean();
+        } catch (LocalException e) {
+            out().println(what + ": " + e.getMessage());
+            return false;
+        }
+    }
+
+    private boolean one(Letters letters, UUID id, boolean force) {
+        letters.redrive(id, force);
+        Await.until(
+                ANSWER,
+                () -> !letters.find(id).orElseThrow().get("status").asText().equals("REDRIVEN"));
+        JsonNode letter = letters.find(id).orElseThrow();
+        String status = letter.get("status").asText();
+        boolean handled = status.equals("HANDLED");
+        out().printf(
+                        "%s %s%s%n",
+                        id, status, handled ? "" : ": " + letter.get("reason").asText());
+        return handled;
+    }
+
+    private boolean all(String service, Letters letters, Filter which, boolean force) {
+        var started = letters.redrive(which, force);
+        var id = UUID.fromString(started.get("id").asText());
+        try (var bar = Progress.of(service, started.get("matching").asLong()).build()) {
+            Await.until(REDRIVE, () -> {
+                JsonNode now = letters.progress(id);
+                bar.stepTo(now.get("handled").asLong());
+                return !now.get("status").asText().equals("RUNNING");
+            });
+        }
+        JsonNode end = letters.progress(id);
+        out().printf(
+                        "%s: %s of %s redriven, %s handled; %s%n",
+                        service,
+                        end.get("sent").asLong(),
+                        end.get("matching").asLong(),
+                        end.get("handled").asLong(),
+                        end.get("outcome").asText("still running: " + id));
+        return end.get("status").asText().equals("DONE");
+    }
+}

@@ -1,0 +1,40 @@
+package dev.warren.system.commands;
+
+import dev.warren.system.demo.Demo;
+import dev.warren.system.demo.Demo.Ending;
+import dev.warren.system.demo.Telling;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.StripePart;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
+
+/** Shows every way an order can go, on the running system. */
+@Command(
+        name = "demo",
+        description = "Place eight orders that end in every way an order can, and tell what happens to them.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:every order ended as announced", "1:one did not"})
+public final class DemoCommand extends WritingCommand {
+
+    @Mixin
+    private Which which;
+
+    @Override
+    public Integer call() throws IOException, TimeoutException {
+        if (!which.isCompose()) {
+            new StripePart(Home.here()).refuse("demo");
+        }
+        var telling = new Telling(out(), Ansi.AUTO);
+        List<Ending> endings = new Demo(which.live(), telling).run();
+        telling.endings(endings);
+        if (!which.isCompose()) {
+            out().println(Running.in(Home.here()).whereToLookNext());
+        }
+        return endings.stream().allMatch(Ending::asAnnounced) ? 0 : 1;
+    }
+}

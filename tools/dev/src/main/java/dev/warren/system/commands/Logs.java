@@ -1,0 +1,203 @@
+package dev.warren.system.commands;
+
+import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.Service;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The logs of several instances, read as one in the order of time; at the same moment the instances come by their labels. For one thread. */
+final class Logs implements AutoCloseable {
+
+    private static final String SUFFIX = ".log";
+
+    private final List<LogFile> files;
+
+    private Logs(List<LogFile> files) {
+        this.files = files;
+    }
+
+    /**
+     * The logs in a folder.
+     *
+     * @param whose a service, for all of its instances, or the label of one instance; null for every service
+     * @throws LocalException {@code NO_SUCH_SERVICE}, {@code NO_LOGS}
+     */
+    static Logs in(Path folder, List<Service> services, String whose) {
+        if (whose != null && Instance.of(whose, services).isEmpty()) {
+            throw new LocalException(
+                    "NO_SUCH_SERVICE",
+                    "%s is none of %s, nor an instance such as payment-service-2"
+                            .formatted(
+                                    whose, services.stream().map(Service::label).toList()));
+        }
+        var files = labels(folder, services).stream()
+                .filter(label -> whose == null
+                        || label.equals(whose)
+                        || Instance.of(label, services)
+                                .orElseThrow()
+                                .service()
+                                .label()
+                                .equals(whose))
+                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label))
+                .toList();
+        if (files.isEmpty()) {
+            throw new LocalException(
+                    "NO_LOGS",
+                    "%s has no log of %s. Start it: ./warren up"
+                            .formatted(folder, whose == null ? "any service" : whose));
+        }
+        return new Logs(files);
+    }
+
+    private static List<String> labels(Path folder, List<Service> services) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(SUFFIX))
+                    .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                    .filter(label -> Instance.of(label, services).isPresent())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new LocalException("LOG_UNREADABLE", folder + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The earliest line that nobody has taken; empty when there is none for now. */
+    Optional<LogLine> next() {
+        return files.stream()
+                .filter(file -> file.peek().isPresent())
+                .min(Comparator.comparing(file -> file.peek().orElseThrow().at()))
+                .map(LogFile::take);
+    }
+
+    /** Whether there is a line to take. */
+    boolean hasNext() {
+        return files.stream().anyMatch(file -> file.peek().isPresent());
+    }
+
+    @Override
+    public void close() {
+        files.forEach(LogFile::close);
+    }
+
+    /** The log of one instance, read line by line while it grows. For one thread. */
+    private static final class LogFile implements AutoCloseable {
+
+        private final Path path;
+        private final String instance;
+        private final InputStream bytes;
+        private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+        private @Nullable LogLine before;
+        private @Nullable LogLine next;
+
+        /** @throws LocalException {@code LOG_UNREADABLE} */
+        LogFile(Path path, String instance) {
+            this.path = path;
+            this.instance = instance;
+            try {
+                this.bytes = new BufferedInputStream(Files.newInputStream(path));
+            } catch (IOException e) {
+                throw unreadable(e);
+            }
+        }
+
+        /** The next line without taking it; empty as long as there is no whole one. */
+        Optional<LogLine> peek() {
+            if (next == null) {
+                String text = line();
+                next = text == null ? null : LogLine.after(before, instance, text);
+            }
+            return Optional.ofNullable(next);
+        }
+
+        LogLine take() {
+            LogLine taken = peek().orElseThrow();
+            before = taken;
+            next = null;
+            return taken;
+        }
+
+        private @Nullable String line() {
+            try {
+                for (int read = bytes.read(); read >= 0; read = bytes.read()) {
+                    if (read == '\n') {
+                        String line = begun.toString(StandardCharsets.UTF_8);
+                        begun.reset();
+                        return line;
+                    }
+                    begun.write(read);
+                }
+                return null;
+            } catch (IOException e) {
+                throw unreadable(e);
+            }
+        }
+
+        private LocalException unreadable(IOException e) {
+            return new LocalException("LOG_UNREADABLE", path + " cannot be read: " + e.getMessage(), e);
+        }
+
+        @Override
+        public void close() {
+            try {
+                bytes.close();
+            } catch (IOException e) {
+                throw unreadable(e);
+            }
+        }
+    }
+
+    /**
+     * A line of a log.
+     *
+     * @param at when its entry was written; the earliest time there is for what a process says before its log begins
+     * @param entry the first line of the entry that it belongs to: itself, unless it is part of a stack trace
+     */
+    record LogLine(LocalDateTime at, String instance, String text, String entry) {
+
+        private static final int TIME = "2026-11-21T20:51:47.123".length();
+
+        /** The line that follows upon another of the same log, which is null for the first. */
+        static LogLine after(@Nullable LogLine before, String instance, String text) {
+            Optional<LocalDateTime> at = time(text);
+            if (at.isPresent()) {
+                return new LogLine(at.get(), instance, text, text);
+            }
+            return before == null
+                    ? new LogLine(LocalDateTime.MIN, instance, text, text)
+                    : new LogLine(before.at, instance, text, before.entry);
+        }
+
+        private static Optional<LocalDateTime> time(String text) {
+            if (text.length() < TIME || text.charAt(4) != '-' || text.charAt(10) != 'T') {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(LocalDateTime.parse(text.substring(0, TIME)));
+            } catch (DateTimeParseException e) {
+                return Optional.empty();
+            }
+        }
+
+        /** Whether its entry mentions an id. */
+        boolean isAbout(String id) {
+            return entry.contains(id);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.warren.system.commands;
+
+import dev.warren.local.Await;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.StateFile;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows what the services have logged, as one log. */
+@Command(
+        name = "logs",
+        description = "Show the logs of the services in the order of time, each in its colour.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"1:there is no log, or no such service", "130:ended by Ctrl-C"})
+public final class LogsCommand extends WritingCommand {
+
+    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration LONG = Duration.ofDays(1);
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SERVICE",
+            description = "Only this service, such as order-service, or one instance of it, such as payment-service-2.")
+    private String service;
+
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            description = "Only what mentions this order.")
+    private UUID order;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Go on with what is logged from now on, until Ctrl-C.")
+    private boolean follow;
+
+    @Override
+    public Integer call() {
+        Home home = Home.here();
+        List<Service> services = StateFile.of(home).read().all();
+        try (Logs logs = Logs.in(home.logs(), services, service)) {
+            boolean isRead = print(logs, services);
+            while (follow && isRead) {
+                Await.until(LONG, LOOK, logs::hasNext);
+                isRead = print(logs, services);
+            }
+            return 0;
+        }
+    }
+
+    /** What there is now; false when whoever reads it, such as {@code head}, has gone. */
+    private boolean print(Logs logs, List<Service> services) {
+        PrintWriter out = out();
+        for (Optional<Logs.LogLine> line = logs.next(); line.isPresent(); line = logs.next()) {
+            if (order == null || line.get().isAbout(order.toString())) {
+                out.println(shown(line.get(), services, Ansi.AUTO));
+            }
+            if (out.checkError()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A stack trace must not control the terminal, whatever is in its messages. */
+    static String shown(Logs.LogLine line, List<Service> services, Ansi ansi) {
+        var colour =
+                Instance.of(line.instance(), services).orElseThrow().service().colour();
+        return "%s  %s"
+                .formatted(
+                        ansi.string("@|%s %-20s|@".formatted(colour, line.instance())),
+                        line.text().replaceAll("[\\p{Cntrl}&&[^\\t]]", "?"));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.warren.system.commands;
+
+import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Home;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes one of the examples into a folder of somebody's, under the name of that folder. */
+@Command(name = "new", description = "Write a service of your own into an empty folder, for a start.")
+public final class NewCommand extends WritingCommand {
+
+    /** What is written when the example is built, and not by anybody. */
+    private static final List<String> BUILT = List.of("target", "node_modules", "package-lock.json", "__pycache__");
+
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
+
+    /** The examples call themselves so, some with what they are written in before it. */
+    private static final String EXAMPLE = "(?:(?:spring|micronaut)-)?\\b(?:shop|stock)\\b";
+
+    @Parameters(paramLabel = "FOLDER", description = "Where to; the service is called as the folder is.")
+    private Path folder;
+
+    @Option(
+            names = "--from",
+            paramLabel = "EXAMPLE",
+            defaultValue = "plain-java",
+            description = "What it is written in: a folder of examples/ (default: ${DEFAULT-VALUE}).")
+    private String from;
+
+    @Override
+    public Integer call() throws IOException {
+        Path target = folder.toAbsolutePath().normalize();
+        write(Home.here().project().resolve("examples"), from, target);
+        out().println("wrote " + target + ": its README says how it is started");
+        return 0;
+    }
+
+    /** @throws LocalException {@code NO_SUCH_EXAMPLE}, {@code FOLDER_IN_USE} or {@code BAD_NAME} */
+    static void write(Path examples, String from, Path target) throws IOException {
+        List<String> there = names(examples);
+        if (!there.contains(from)) {
+            throw new LocalException(
+                    "NO_SUCH_EXAMPLE", "--from must be one of %s but was %s".formatted(String.join(", ", there), from));
+        }
+        if (Files.exists(target) && !(Files.isDirectory(target) && names(target).isEmpty())) {
+            throw new LocalException("FOLDER_IN_USE", target + " is not empty: name another folder");
+        }
+        String name = String.valueOf(target.getFileName());
+        if (!NAME.matcher(name).matches()) {
+            throw new LocalException(
+                    "BAD_NAME",
+                    "a service is called by lower-case letters, digits and hyphens, 40 at the most, but the folder is called "
+                            + name);
+        }
+        for (var file : files(examples.resolve(from)).entrySet()) {
+            Path written = target.resolve(renamed(file.getKey(), name));
+            Files.createDirectories(written.resolveSibling(""));
+            Files.writeString(written, renamed(file.getValue(), name));
+        }
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> inside = Files.list(folder)) {
+            return inside.map(path -> String.valueOf(path.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** What somebody wrote, by its path. */
+    private static Map<String, String> files(Path example) throws IOException {
+        try (Stream<Path> all = Files.walk(example)) {
+            List<Path> written = all.filter(Files::isRegularFile)
+                    .map(example::relativize)
+                    .filter(path -> BUILT.stream().noneMatch(built -> path.startsWith(built)))
+                    .toList();
+            var files = new TreeMap<String, String>();
+            for (Path path : written) {
+                files.put(path.toString(), Files.readString(example.resolve(path)));
+            }
+            return files;
+        }
+    }
+
+    /** Packages of Java have no hyphens. */
+    private static String renamed(String text, String name) {
+        return text.lines()
+                        .map(line -> line.replaceAll(
+                                        "com([./])example([./])shop\\b", "com$1example$2" + name.replace("-", ""))
+                                .replaceAll(EXAMPLE, name))
+                        .collect(Collectors.joining("\n"))
+                + (text.endsWith("\n") ? "\n" : "");
+    }
+}

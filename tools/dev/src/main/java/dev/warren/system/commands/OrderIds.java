@@ -1,0 +1,51 @@
+package dev.warren.system.commands;
+
+import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Asking;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.load.Edge;
+import dev.warren.system.text.Typed;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** An order's id, whole or as short as page and {@code watch} show it; the running system knows the rest. */
+public final class OrderIds implements ITypeConverter<UUID> {
+
+    private static final Pattern SHORT = Pattern.compile("\\W*([0-9a-f]{8})\\W*");
+
+    @Override
+    public UUID convert(String typed) {
+        try {
+            return whole(typed, () -> Running.partlyIn(Home.here()).edge(Service.ORDER));
+        } catch (LocalException e) {
+            throw new TypeConversionException("a short id is looked up, but: " + e.getMessage());
+        }
+    }
+
+    public static UUID whole(String typed, Supplier<Edge> orders) {
+        var end = SHORT.matcher(typed.toLowerCase(Locale.ROOT));
+        if (!end.matches()) {
+            return Typed.id(typed);
+        }
+        List<String> found = Asking.done(() -> orders.get().get("/orders?q=" + end.group(1)))
+                .path("items")
+                .valueStream()
+                .map(order -> order.path("id").asText())
+                .filter(id -> id.endsWith(end.group(1)))
+                .toList();
+        if (found.size() != 1) {
+            throw new TypeConversionException(
+                    found.isEmpty()
+                            ? "no order's id ends in " + end.group(1)
+                            : "give the whole id, one of " + String.join(", ", found));
+        }
+        return UUID.fromString(found.getFirst());
+    }
+}

@@ -1,0 +1,190 @@
+package dev.warren.system.commands;
+
+import static dev.warren.system.launcher.Asking.done;
+import static dev.warren.system.launcher.Asking.parameter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.load.Edge;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Support's questions, from the command line. */
+@Command(
+        name = "orders",
+        description = "Find orders, or tell which ones wait and what helps.",
+        subcommands = HelpCommand.class)
+public final class OrdersCommand extends WritingCommand {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "say which: find, waiting or resend");
+    }
+
+    @Command(name = "find", description = "Find orders, newest first. Exits with 1 if there is none.")
+    int find(
+            @Mixin Which which,
+            @Parameters(
+                            paramLabel = "TEXT",
+                            arity = "1..*",
+                            description =
+                                    "An address, a name, an amount, a day, a payment's reference, an id, or either end of an order's id.")
+                    List<String> words,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "20",
+                            description = "How many at most, 1 to 200 (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        Edge door = which.door();
+        JsonNode page =
+                done(() -> door.get("/orders?limit=" + limit + parameter("q", Optional.of(String.join(" ", words)))));
+        print(page, customers(door, page));
+        if (page.get("items").isEmpty()) {
+            err().println("No order matches.");
+            return 1;
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "waiting",
+            description = "List what waits longer than usual, by cause, and payments that need somebody.")
+    int waiting(
+            @Mixin Which which,
+            @Option(
+                            names = "--limit",
+                            defaultValue = "5",
+                            description = "How many orders of each cause, 1 to 200 (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        Edge door = which.door();
+        JsonNode groups = done(() -> door.get("/orders/waiting")).get("items");
+        if (groups.isEmpty()) {
+            out().println("No order waits longer than usual.");
+        }
+        for (JsonNode it : groups) {
+            out().printf(
+                            "%s %s for %s since %s%n  by itself:  %s%s%n  what helps: %s%n",
+                            it.get("orders"),
+                            it.get("orders").asLong() == 1 ? "order waits" : "orders wait",
+                            text(it, "waitsFor"),
+                            time(it, "since"),
+                            text(it, "end"),
+                            it.hasNonNull("firstEnd") ? " (the first at " + time(it, "firstEnd") + ")" : "",
+                            step(it, which));
+            print(done(() -> door.get("/orders?limit=%s&waiting=%s".formatted(limit, text(it, "cause")))), Map.of());
+        }
+        for (JsonNode it :
+                done(() -> door.get("/payments?needsSomebody=true&limit=200")).get("items")) {
+            out().printf(
+                            "The payment of order %s is %s since %s: %s%n",
+                            text(it, "orderId"),
+                            text(it, "status"),
+                            time(it, "updatedAt"),
+                            text(it, "status").equals("DISPUTED")
+                                    ? "answer at the provider until "
+                                            + time(
+                                                    it.get("disputes")
+                                                            .get(it.get("disputes")
+                                                                            .size()
+                                                                    - 1),
+                                                    "until")
+                                    : "look at the provider's books, then POST /payments/%s/retry"
+                                            .formatted(text(it, "id")));
+        }
+        return 0;
+    }
+
+    @Command(name = "resend", description = "Have the orders that wait for the same repeat their request.")
+    int resend(
+            @Mixin Which which, @Parameters(paramLabel = "CAUSE", description = "As waiting names it.") String cause) {
+        JsonNode done = done(() -> which.door()
+                .post("/orders/waiting/resend?" + parameter("cause", Optional.of(cause.toUpperCase(Locale.ROOT)))));
+        out().println(done.get("orders") + " asked again"
+                + (done.get("more").asBoolean() ? "; more wait: run it again" : ""));
+        return 0;
+    }
+
+    /** Only payment-service knows how its provider is. */
+    private static String step(JsonNode group, Which which) {
+        String usual = text(group, "step");
+        if (!group.path("resendHelps").asBoolean()
+                || !List.of("PAYMENT", "REFUND").contains(text(group, "cause"))) {
+            return usual;
+        }
+        try {
+            return duringOutage(which.edge(Service.PAYMENT).within(PATIENCE).troubles())
+                    .orElse(usual);
+        } catch (LocalException notRunning) {
+            return usual;
+        }
+    }
+
+    static Optional<String> duringOutage(List<String> troubles) {
+        return troubles.stream()
+                .filter(it -> it.startsWith("payment-provider: "))
+                .findFirst()
+                .map("wait for the provider, they go on by themselves once it answers (%s)"::formatted);
+    }
+
+    /** By user id, as far as user-service answers: the orders are shown without it, too. */
+    private static Map<String, String> customers(Edge door, JsonNode page) {
+        var customers = new HashMap<String, String>();
+        Edge impatient = door.within(PATIENCE);
+        for (String id : Set.copyOf(page.findValuesAsText("userId"))) {
+            try {
+                JsonNode user = impatient.get("/users/" + id).body();
+                if (user.hasNonNull("email")) {
+                    customers.put(
+                            id,
+                            "  %s <%s>"
+                                    .formatted(text(user, "name"), text(user, "email"))
+                                    .replaceAll("\\p{Cc}", " "));
+                }
+            } catch (IOException noAnswer) {
+                break;
+            }
+        }
+        return customers;
+    }
+
+    private void print(JsonNode page, Map<String, String> customers) {
+        for (JsonNode it : page.get("items")) {
+            out().printf(
+                            "  %s  %s  %10s %s  %s%s%s%s%n",
+                            text(it, "id"),
+                            time(it, "placedAt"),
+                            text(it, "total/amount"),
+                            text(it, "total/currency"),
+                            text(it, "status"),
+                            it.hasNonNull("reason") ? " " + text(it, "reason") : "",
+                            it.hasNonNull("waitingFor") ? ", waits for " + text(it, "waitingFor") : "",
+                            customers.getOrDefault(text(it, "userId"), ""));
+        }
+        if (page.hasNonNull("nextCursor")) {
+            out().println("  … and more: --limit");
+        }
+    }
+
+    private static String text(JsonNode it, String path) {
+        return it.at("/" + path).asText();
+    }
+
+    private static String time(JsonNode it, String field) {
+        return text(it, field).replaceFirst("\\.\\d+", "");
+    }
+}

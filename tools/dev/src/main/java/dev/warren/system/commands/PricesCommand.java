@@ -1,0 +1,121 @@
+package dev.warren.system.commands;
+
+import static dev.warren.system.launcher.Asking.done;
+import static dev.warren.system.launcher.Asking.parameter;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.warren.events.ContractModule;
+import dev.warren.orders.prices.Price;
+import dev.warren.system.load.Edge;
+import dev.warren.system.prices.PriceFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** The price list of the running system, as a file for spreadsheets. */
+@Command(name = "prices", description = "Import or export the price list, as CSV.", subcommands = HelpCommand.class)
+public final class PricesCommand extends WritingCommand {
+    /** So many of the longest prices fit into a request. */
+    private static final int AT_ONCE = 60;
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(ContractModule.forEvents())
+            .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, null))
+            .build();
+
+    @Option(
+            names = "--zone",
+            scope = CommandLine.ScopeType.INHERIT,
+            defaultValue = "UTC",
+            description = "Where the file's days begin and end, such as Europe/Berlin (default: ${DEFAULT-VALUE}).")
+    private ZoneId zone;
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "say which: import or export");
+    }
+
+    @Command(
+            name = "import",
+            description = "Set the prices of the articles in a file; a file with a mistake changes nothing.")
+    int load(
+            @Mixin Which which,
+            @Parameters(
+                            paramLabel = "FILE",
+                            description = "With the columns sku, currency, amount, and perhaps from and until.")
+                    Path file,
+            @Option(names = "--dry-run", description = "Only print the file as it is understood.") boolean dry,
+            @Option(names = "--remove-others", description = "Take articles off the list that the file does not name.")
+                    boolean alone)
+            throws IOException {
+        List<Price> prices = new PriceFile(zone).read(file);
+        if (dry) {
+            new PriceFile(zone).write(prices, out());
+            return 0;
+        }
+        Edge door = which.door();
+        var articles = prices.stream().collect(Collectors.groupingBy(Price::sku));
+        var lot = new ArrayList<Price>();
+        for (var ofOne : articles.values()) {
+            if (lot.size() + ofOne.size() > AT_ONCE) {
+                send(lot, door);
+            }
+            lot.addAll(ofOne);
+        }
+        send(lot, door);
+        var others = all(door).stream()
+                .map(Price::sku)
+                .distinct()
+                .filter(it -> !articles.containsKey(it))
+                .toList();
+        if (alone) {
+            others.forEach(sku -> done(() -> door.delete("/prices?" + parameter("sku", Optional.of(sku)))));
+        }
+        out().printf(
+                        "prices set: %s, of articles: %s; other articles %s: %s%n",
+                        prices.size(), articles.size(), alone ? "removed" : "kept", others.size());
+        return 0;
+    }
+
+    private static void send(List<Price> lot, Edge door) {
+        done(() -> door.post("/prices", JSON.valueToTree(Map.of("prices", lot))));
+        lot.clear();
+    }
+
+    @Command(name = "export", description = "Print the list, in UTF-8.")
+    int export(@Mixin Which which) throws IOException {
+        var all = all(which.door());
+        // Without the mark spreadsheets guess another encoding.
+        new PriceFile(zone).write(all, new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF'));
+        return 0;
+    }
+
+    private static List<Price> all(Edge door) {
+        var all = new ArrayList<Price>();
+        Optional<String> cursor = Optional.empty();
+        do {
+            String path = "/prices?limit=200" + parameter("cursor", cursor);
+            JsonNode page = done(() -> door.get(path));
+            all.addAll(List.of(JSON.convertValue(page.get("items"), Price[].class)));
+            cursor = Optional.ofNullable(page.get("nextCursor").textValue());
+        } while (cursor.isPresent());
+        return all;
+    }
+}

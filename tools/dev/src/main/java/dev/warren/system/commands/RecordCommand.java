@@ -1,0 +1,33 @@
+package dev.warren.system.commands;
+
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.replay.Recording;
+import java.time.Duration;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Prints what was said about one order, as a fixture holds it. */
+@Command(
+        name = "record",
+        description = "Print every event about an order, from the journal: a CloudEvent in structured mode a line.")
+public final class RecordCommand extends WritingCommand {
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            required = true,
+            description = "The order, best once it is settled.")
+    private UUID order;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var events = Recording.of(order, Running.in(Home.here()).administrator(), LIMIT);
+        events.forEach(out()::println);
+        return 0;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.warren.system.commands;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.local.RunningProcess;
+import dev.warren.system.launcher.BrokerPart;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.Scale;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.State;
+import dev.warren.system.launcher.StateFile;
+import dev.warren.system.launcher.StripePart;
+import dev.warren.system.load.Edge;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows what runs. Changes nothing. */
+@Command(
+        name = "status",
+        description = "Show what runs and where.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:everything runs and is ready", "3:something does not"})
+public final class Status extends WritingCommand {
+    /** As the Linux Standard Base has it for a service that does not run. */
+    private static final int NOT_RUNNING = 3;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @Option(names = "--json", description = "For programs; holds the password of the broker's management.")
+    private boolean asJson;
+
+    private final Home home = Home.here();
+    private final Parts parts = Parts.of(home, System.getenv());
+    private final State state = StateFile.of(home).read();
+    private final ObjectNode status = JSON.createObjectNode();
+    /** The same for people, without the password. */
+    private final StringBuilder text = new StringBuilder();
+
+    @Override
+    public Integer call() {
+        state.trustHere(home);
+        List<String> missing = parts.missing(state);
+        ArrayNode services = status.putArray("services");
+        Map<String, String> registered = registered();
+        boolean running = missing.isEmpty();
+        for (Instance instance : Scale.of(state).instances()) {
+            ObjectNode service = service(instance, registered);
+            services.add(service);
+            running &= service.path("ready").asBoolean();
+        }
+        status.put("running", running);
+        missing.forEach(status.putArray("missing")::add);
+        infrastructure(missing);
+        text.append(running ? "Everything runs." : "Not everything runs: ./warren up starts what is missing.");
+        if (services.valueStream().anyMatch(it -> !it.path("troubles").isEmpty())) {
+            text.append(" Look at what is marked with !: docs/operations.md tells what to do.");
+        }
+        if (asJson) {
+            out().println(status.toPrettyString());
+        } else {
+            out().println(state.startedBroker() == null ? "Nothing runs here. Start it with ./warren up" : text);
+        }
+        return running ? 0 : NOT_RUNNING;
+    }
+
+    private void row(String name, String itsState, String detail) {
+        text.append("  %-22s %-10s %s%n".formatted(name, itsState, detail));
+    }
+
+    /** What the first instance that answers knows of all from their heartbeats; empty when none does. */
+    private Map<String, String> registered() {
+        return state.instances().stream()
+                .filter(state::runs)
+                .map(instance ->
+                        parts.services().edge(state.run(instance).port(), state).known())
+                .filter(known -> !known.isEmpty())
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    private ObjectNode service(Instance instance, Map<String, String> registered) {
+        boolean alive = state.runs(instance);
+        Service service = instance.service();
+        int port = state.started(instance).map(State.ServiceRun::port).orElse(service.port());
+        Edge edge = parts.services().edge(port, state);
+        boolean ready = alive && edge.isReady();
+        String known = registered.getOrDefault(service.at(port), "GONE");
+        boolean isOfEngine = service.described().isOfEngine();
+        var detail = new StringBuilder(state.url(port))
+                .append(known.equals("UP") || !isOfEngine ? "" : "  in the registry: " + known);
+        ObjectNode node = JSON.createObjectNode()
+                .put("name", instance.label())
+                .put("service", service.label())
+                .put("url", state.url(port))
+                .put("state", alive ? "UP" : "DOWN")
+                .put("ready", ready)
+                .put("registered", known);
+        if (alive) {
+            long pid = state.run(instance).process().pid();
+            node.put("pid", pid);
+            detail.append("  pid ").append(pid);
+            RunningProcess.told(pid, "VmRSS").ifPresent(kilobytes -> {
+                node.put("residentBytes", kilobytes * 1024);
+                detail.append(", %s MiB resident".formatted(kilobytes / 1024));
+            });
+            (isOfEngine ? heapBytes(edge) : OptionalLong.empty()).ifPresent(bytes -> {
+                node.put("heapBytes", bytes);
+                detail.append(", %s MiB heap".formatted(bytes / (1024 * 1024)));
+            });
+        }
+        row(instance.label(), alive && !ready ? "not ready" : node.path("state").asText(), detail.toString());
+        ArrayNode troubles = node.putArray("troubles");
+        for (String trouble : alive && isOfEngine ? edge.troubles() : List.<String>of()) {
+            troubles.add(trouble);
+            row("", "!", trouble);
+        }
+        return node.put("log", home.log(instance.label()).toString());
+    }
+
+    private void infrastructure(List<String> missing) {
+        if (state.startedBroker() != null) {
+            State.Broker broker = state.broker();
+            ObjectNode node =
+                    status.putObject("broker").put("kind", broker.kind().name().toLowerCase(Locale.ROOT));
+            String address = (state.tls() ? "amqps://" : "amqp://") + broker.host() + ":" + broker.port();
+            broker(node, "broker", missing, address, broker.managementUrl())
+                    .put("user", broker.managementUser())
+                    .put("password", home.secret(BrokerPart.ADMIN_SECRET));
+            ArrayNode peers = node.putArray("peers");
+            for (State.Peer peer : broker.peers()) {
+                ObjectNode other = peers.addObject().put("name", peer.label());
+                broker(other, peer.label(), missing, "amqp://127.0.0.1:" + peer.port(), peer.managementUrl());
+            }
+        }
+        if (state.startedDatabase() != null) {
+            String database = missing.contains("database") ? "DOWN" : "UP";
+            ObjectNode node = status.putObject("database").put("state", database);
+            node.set("urls", JSON.valueToTree(state.database().urls()));
+            row("database", database, state.database().urls().get("order-service") + " and so on");
+        }
+        if (new StripePart(Home.here()).isWanted()) {
+            String stripe = missing.contains(StripePart.NAME) ? "DOWN" : "UP";
+            status.putObject("stripe").put("state", stripe).put("url", StripePart.URL.toString());
+            row(StripePart.NAME, stripe, StripePart.URL.toString());
+        }
+        if (state.startedMail() != null) {
+            String mail = missing.contains("mail sink") ? "DOWN" : "UP";
+            String smtp = "127.0.0.1:" + state.mail().smtpPort();
+            status.putObject("mail")
+                    .put("state", mail)
+                    .put("smtp", smtp)
+                    .put("url", state.mail().url());
+            row("mail sink", mail, state.mail().url() + "  SMTP " + smtp);
+        }
+    }
+
+    /** One node of it; returns what is told of its management. */
+    private ObjectNode broker(ObjectNode node, String name, List<String> missing, String address, String management) {
+        String uri = address + "/" + state.broker().vhost();
+        node.put("state", missing.contains(name) ? "DOWN" : "UP");
+        node.putObject("amqp").put("uri", uri);
+        row(name, node.path("state").asText(), uri + "  management " + management);
+        return node.putObject("management").put("url", management);
+    }
+
+    /** In use, if it tells its metrics. */
+    private static OptionalLong heapBytes(Edge edge) {
+        try {
+            return OptionalLong.of((long) edge.metric("jvm_memory_used_bytes\\{.*area=\"heap\".*"));
+        } catch (IOException e) {
+            return OptionalLong.empty();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.warren.system.commands;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.LocalException;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.system.launcher.Definitions;
+import dev.warren.system.launcher.Guests;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.text.TextFile;
+import dev.warren.system.topology.DescribedService;
+import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Writes the broker's definitions, or imports them into a broker that {@code up} does not manage. */
+@Command(
+        name = "topology",
+        description =
+                "Write the broker's definitions to a file, or import them into a broker, with the services' passwords.")
+public final class TopologyCommand extends WritingCommand {
+
+    @Option(names = "--write", paramLabel = "FILE", description = "Write the definitions, without passwords.")
+    private Path file;
+
+    @Option(
+            names = "--import",
+            paramLabel = "URL",
+            description =
+                    "Import into the broker with this management API; its login is WARREN_AMQP_ADMIN_USER and WARREN_AMQP_ADMIN_PASSWORD.")
+    private URI management;
+
+    @Option(
+            names = "--passwords",
+            paramLabel = "FOLDER",
+            description = "Where <service>/RABBITMQ_PASSWORD holds the password of each service.")
+    private Path passwords;
+
+    @Option(
+            names = "--with",
+            paramLabel = "FOLDER",
+            description = "Also for the service of your own in that folder, as up takes it; may be given for several.")
+    private List<Path> with = List.of();
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "Import only if N nodes of the broker are up: a queue has its copies on those that are there when it is made.")
+    private int nodes;
+
+    @Override
+    public Integer call() throws IOException {
+        List<DescribedService> guests = Guests.in(with);
+        if (file != null) {
+            var all = Stream.concat(SystemTopology.SERVICES.stream(), guests.stream())
+                    .toList();
+            Files.writeString(file, SystemTopology.definitions(SystemTopology.VHOST, all));
+        }
+        if (management != null) {
+            if (passwords == null) {
+                throw new LocalException("BAD_OPTION", "--import needs --passwords FOLDER");
+            }
+            var admin = new RabbitAdmin(
+                    management, required("WARREN_AMQP_ADMIN_USER"), required("WARREN_AMQP_ADMIN_PASSWORD"));
+            requireNodes(admin);
+            admin.createVhost(SystemTopology.VHOST);
+            // As they were written: a container has no sources.
+            complete(admin, Definitions.read(Home.here().definitions()));
+            if (!guests.isEmpty()) {
+                complete(admin, SystemTopology.definitions(SystemTopology.VHOST, guests));
+            }
+            out().println("imported into " + management);
+        }
+        if (file == null && management == null) {
+            throw new LocalException("BAD_OPTION", "say --write FILE or --import URL");
+        }
+        return 0;
+    }
+
+    private void complete(RabbitAdmin admin, String definitions) {
+        admin.importDefinitions(Definitions.withPasswords(definitions, this::password));
+    }
+
+    private void requireNodes(RabbitAdmin admin) {
+        int running = 0;
+        for (JsonNode node : admin.get("nodes")) {
+            running += node.path("running").asBoolean() ? 1 : 0;
+        }
+        if (running < nodes) {
+            throw new LocalException(
+                    "NODES_MISSING",
+                    "the broker must have %s nodes up but had %s: run this again when all have joined it"
+                            .formatted(nodes, running));
+        }
+    }
+
+    private String password(String user) {
+        Path secret = passwords.resolve(user).resolve("RABBITMQ_PASSWORD");
+        try {
+            return new TextFile(secret).read();
+        } catch (LocalException e) {
+            throw new LocalException(
+                    "PASSWORD_MISSING", "no password for broker user " + user + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String required(String variable) {
+        String value = System.getenv(variable);
+        if (value == null) {
+            throw new LocalException("ADMIN_MISSING", "--import needs the environment variable " + variable);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.warren.system.commands;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.EventSource;
+import dev.warren.local.EventSource.Event;
+import dev.warren.local.LocalException;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Option;
+
+/** Shows events as they flow, until it is interrupted; goes on where it was when the system restarts. */
+@Command(
+        name = "watch",
+        description = "Show the events of the running system as they flow, each service in its lane; Ctrl-C ends it.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"1:nothing runs, or the feed was refused", "130:ended by Ctrl-C"})
+public final class WatchCommand extends WritingCommand {
+
+    @Option(
+            names = "--order",
+            converter = OrderIds.class,
+            paramLabel = "ID",
+            description = "Only the events of this order.")
+    private UUID order;
+
+    @Override
+    public Integer call() {
+        String query = order == null ? "" : "?order=" + order;
+        Running running = Running.partlyIn(Home.here());
+        var screen = new Screen(new Lanes(running.services(), Ansi.AUTO, ZoneId.systemDefault()));
+        try (EventSource feed = running.events(query, screen)) {
+            feed.open(null).ended().join();
+            return 0;
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof LocalException refused ? refused : e;
+        }
+    }
+
+    private final class Screen implements EventSource.Listener {
+
+        private final Lanes lanes;
+        private boolean isOpen;
+
+        Screen(Lanes lanes) {
+            this.lanes = lanes;
+        }
+
+        @Override
+        public void opened() {
+            isOpen = true;
+        }
+
+        @Override
+        public void event(Event event) {
+            if (event.type().contains(".")) {
+                out().println(lanes.line(event.data()));
+            } else if (event.type().equals("reset")) {
+                err().println("what came next is not kept any more: this begins with the first event that is");
+            }
+        }
+
+        @Override
+        public void interrupted(String why) {
+            if (isOpen) {
+                err().println("the feed has broken off (" + why + "): trying on");
+            }
+            isOpen = false;
+        }
+    }
+
+    /** Events as lines: time, order, and in the lane of whoever said it the type and what matters of it. Pure. */
+    record Lanes(List<Service> services, Ansi ansi, ZoneId zone) {
+
+        private static final ObjectMapper JSON = new ObjectMapper();
+        private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
+        private static final String STRANGER = "white";
+        private static final int INDENT = 4;
+
+        /** The end of an id tells one from another: the beginning is the time. */
+        private static final int SHORT_ID = 8;
+
+        /** @param cloudEvent in structured JSON */
+        String line(String cloudEvent) {
+            try {
+                JsonNode event = JSON.readTree(cloudEvent);
+                int speaker = services.stream()
+                        .map(service -> "/" + service.label())
+                        .toList()
+                        .indexOf(event.path("source").asText());
+                int lane = speaker < 0 ? services.size() : speaker;
+                String said = ansi.string("@|%s %s%s|@"
+                        .formatted(
+                                speaker < 0 ? STRANGER : services.get(speaker).colour(),
+                                " ".repeat(lane * INDENT),
+                                plain(event.path("type").asText())));
+                return "%s  %-8s  %s%s"
+                        .formatted(
+                                time(event),
+                                shortId(event.path("correlationid").asText()),
+                                said,
+                                about(event.path("data")));
+            } catch (JsonProcessingException e) {
+                throw new IllegalArgumentException("no JSON: " + cloudEvent, e);
+            }
+        }
+
+        private String time(JsonNode event) {
+            return event.hasNonNull("time")
+                    ? TIME.format(Instant.parse(event.get("time").asText())
+                            .truncatedTo(ChronoUnit.MILLIS)
+                            .atZone(zone))
+                    : " ".repeat("12:34:56.789".length());
+        }
+
+        private static String shortId(String id) {
+            return id.substring(Math.max(0, id.length() - SHORT_ID));
+        }
+
+        private static String about(JsonNode data) {
+            var about = new StringBuilder();
+            for (String field : List.of("total", "amount", "creditLimit")) {
+                JsonNode money = data.path(field);
+                if (money.isObject()) {
+                    about.append("  ")
+                            .append(money.path("amount").asText())
+                            .append(' ')
+                            .append(money.path("currency").asText());
+                }
+            }
+            for (String field : List.of("reason", "template")) {
+                if (data.hasNonNull(field)) {
+                    about.append("  ").append(data.get(field).asText());
+                }
+            }
+            return plain(about.toString());
+        }
+
+        /** What came from elsewhere must not control the terminal. */
+        private static String plain(String text) {
+            return text.replaceAll("[\\p{Cntrl}@|]", "?");
+        }
+    }
+}

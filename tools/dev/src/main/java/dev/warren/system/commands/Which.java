@@ -1,0 +1,47 @@
+package dev.warren.system.commands;
+
+import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.launcher.ComposeProject;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.load.Edge;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Which running system a command is about. */
+final class Which {
+
+    @Option(names = "--compose", description = "The system that docker compose has started, not that of ./warren up.")
+    private boolean compose;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    boolean isCompose() {
+        return compose;
+    }
+
+    LiveSystem live() {
+        Home home = Home.here();
+        if (!compose) {
+            return Running.in(home).live();
+        }
+        ComposeProject containers = ComposeProject.in(home.project());
+        containers.awaitReady(starting ->
+                command.commandLine().getErr().println("waiting for " + String.join(", ", starting) + " to be ready"));
+        return containers.live();
+    }
+
+    /** The front door, as long as order-service runs. */
+    Edge door() {
+        return edge(Service.ORDER);
+    }
+
+    Edge edge(Service service) {
+        return compose
+                ? live().edge(service.label())
+                : Running.partlyIn(Home.here()).edge(service);
+    }
+}

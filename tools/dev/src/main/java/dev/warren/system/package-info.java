@@ -1,0 +1,5 @@
+/** The entry point of the command line. */
+@NullMarked
+package dev.warren.system;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,265 @@
+package dev.warren.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.Ports;
+import dev.warren.local.PrivateFile;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.local.RabbitInstallation;
+import dev.warren.local.RunningProcess;
+import dev.warren.local.TestDatabase;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.Running;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.rig.NeedsNoSystem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real broker, database and mail sink with stand-ins for the services, in a project folder of their own. */
+@NeedsNoSystem
+@Order(NeedsNoSystem.LATE)
+class UpAndDownIT {
+    private static final List<Integer> PORTS = List.of(5672, 15672, 8080, 8081, 8082, 8083, 8084, 1025, 8025);
+
+    @TempDir
+    Path project;
+
+    /** A service that is no part of the project. */
+    @TempDir
+    Path own;
+
+    @BeforeEach
+    void a_built_project_on_a_machine_with_free_ports() throws IOException {
+        assumeThat(PORTS).as("the usual ports are free").allMatch(Ports::isFree);
+        assumeThat(RabbitInstallation.find()).isPresent();
+        Files.createSymbolicLink(
+                project.resolve("tools"), Path.of("..").toAbsolutePath().normalize());
+        PrivateFile.createFolders(project.resolve(".warren"));
+        Files.createSymbolicLink(project.resolve(".warren/programs"), Files.createDirectories(TestDatabase.programs()));
+        link("pom.xml");
+        for (Service service : Service.ALL) {
+            Path target = project.resolve(service.label()).resolve("target");
+            Files.createDirectories(target.resolve("lib"));
+            link(service.label() + "/pom.xml");
+            writeStub(target.resolve(service.label() + ".jar"));
+        }
+        writeStub(Files.createDirectories(own).resolve("stock.jar"));
+        Files.writeString(own.resolve("service.yml"), """
+                name: stock
+                noun: item
+                consumes: order.placed.v2
+                database: true
+                run: "'%s/bin/java' -jar stock.jar"
+                """.formatted(System.getProperty("java.home")));
+    }
+
+    private void link(String file) throws IOException {
+        Files.createSymbolicLink(
+                project.resolve(file), Path.of("../..", file).toAbsolutePath().normalize());
+    }
+
+    @AfterEach
+    void leave_nothing() throws Exception {
+        if (Files.exists(project.resolve(".warren"))) {
+            warren(Map.of(), "down");
+        }
+        Files.deleteIfExists(project.resolve("tools"));
+    }
+
+    @Test
+    void comes_up_heals_and_goes_down_as_often_as_asked() throws Exception {
+        assertThat(warren(Map.of(), "up"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("Warren is up."))
+                .satisfies(says("The live page: http://127.0.0.1:8080/\nNext: ./warren demo"));
+        JsonNode status = status();
+        RabbitAdmin broker = admin(status.path("broker").path("management"));
+        String rights = "permissions/warren/order-service";
+        JsonNode granted = broker.get(rights);
+        // As an earlier release left it.
+        broker.grant("order-service", "warren", "^$", "^$", "^$");
+        assertThat(warren(Map.of(), "up")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren runs already."));
+        assertThat(broker.get(rights)).isEqualTo(granted);
+        assertThat(status.path("running").asBoolean()).isTrue();
+        assertThat(status.path("broker").path("amqp").path("uri").asText()).isEqualTo("amqp://127.0.0.1:5672/warren");
+        assertThat(status.path("broker").path("management").path("password").asText())
+                .hasSize(32);
+
+        long killed = pid(status, "payment-service");
+        ProcessHandle victim = ProcessHandle.of(killed).orElseThrow();
+        victim.destroyForcibly();
+        victim.onExit().get(10, TimeUnit.SECONDS);
+        assertThat(warren(Map.of(), "up"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("what does not run: payment-service"));
+        JsonNode healed = status();
+        assertThat(pid(healed, "payment-service")).isNotEqualTo(killed);
+        assertThat(pid(healed, "order-service")).isEqualTo(pid(status, "order-service"));
+
+        scales(healed);
+        takesSomebodyElseAlong(broker);
+        assertThat(warren(Map.of(), "up", "--fresh"))
+                .satisfies(says("STILL_RUNNING"))
+                .extracting(Run::exitCode)
+                .isEqualTo(1);
+
+        assertThat(warren(Map.of(), "down")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren is down."));
+        assertThat(PORTS).allMatch(Ports::isFree);
+        assertThat(warren(Map.of(), "status").exitCode()).isEqualTo(3);
+        assertThat(warren(Map.of(), "down", "--forget")).satisfies(says("NOT_CONFIRMED"));
+        assertThat(project.resolve(".warren/postgres")).exists();
+        assertThat(warren(Map.of(), "down", "--forget", "--yes"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("Nothing runs here."));
+        assertThat(project.resolve(".warren/postgres")).doesNotExist();
+    }
+
+    /** Whatever that is written in, beside those that run. */
+    private void takesSomebodyElseAlong(RabbitAdmin broker) throws Exception {
+        assertThat(warren(Map.of(), "up", "--with", own.toString()))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("what does not run: stock"))
+                .satisfies(says("  from " + own));
+        assertThat(pid(status(), "stock")).isPositive();
+        assertThat(Running.in(new Home(project)).live().edges())
+                .as("whom the checker asks")
+                .containsKey("order-service@8080")
+                .doesNotContainKey("stock@8084");
+        assertThat(broker.bindings("warren"))
+                .anyMatch(binding -> binding.destination().equals("stock.events")
+                        && binding.routingKey().equals("order.placed.v2"));
+        assertThat(broker.get("permissions/warren/stock").path("read").asText()).contains("stock\\.events");
+    }
+
+    /** More instances and fewer again, while the first ones go on. */
+    private void scales(JsonNode before) throws Exception {
+        assertThat(warren(Map.of(), "up", "--scale", "user-service=3", "--scale", "payment-service=2"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("user-service-3"))
+                .satisfies(says("payment-service-2"));
+        JsonNode scaled = status();
+        assertThat(scaled.path("services"))
+                .hasSize(Service.ALL.size() + 3)
+                .allSatisfy(it -> assertThat(it.path("registered").asText()).isEqualTo("UP"));
+        assertThat(warren(Map.of(), "up")).satisfies(UpAndDownIT::succeeded).satisfies(says("Warren runs already."));
+
+        assertThat(warren(Map.of(), "up", "--scale", "user-service=1"))
+                .satisfies(UpAndDownIT::succeeded)
+                .satisfies(says("stopped"));
+        assertThat(RunningProcess.of(pid(scaled, "user-service-3")).filter(RunningProcess::isAlive))
+                .isEmpty();
+        JsonNode fewer = status();
+        assertThat(fewer.path("services")).hasSize(Service.ALL.size() + 1);
+        for (Service service : Service.ALL) {
+            assertThat(pid(fewer, service.label())).isEqualTo(pid(before, service.label()));
+        }
+    }
+
+    @Test
+    void a_taken_port_is_named_and_nothing_is_started() throws Exception {
+        try (ServerSocket taken = new ServerSocket(8082, 1, InetAddress.getLoopbackAddress())) {
+            Run up = warren(Map.of(), "up");
+
+            assertThat(up.exitCode()).isEqualTo(1);
+            assertThat(up.output()).contains("PORT_IN_USE: port " + taken.getLocalPort() + " for payment-service");
+            assertThat(Ports.isFree(5672)).isTrue();
+        }
+    }
+
+    @Test
+    void a_service_that_fails_takes_down_with_it_what_was_started_beside_a_stranger_on_the_brokers_port()
+            throws Exception {
+        try (ServerSocket stranger = new ServerSocket(5672, 1, InetAddress.getLoopbackAddress())) {
+            Run up = warren(Map.of("STUB_FAILS", "payment-service"), "up");
+
+            assertThat(up.exitCode()).isEqualTo(1);
+            assertThat(up.output())
+                    .contains("port " + stranger.getLocalPort() + " is held by process "
+                            + ProcessHandle.current().pid())
+                    .contains("SERVICE_NOT_READY: payment-service ended")
+                    .contains("told to fail");
+        }
+        assertThat(PORTS).allMatch(Ports::isFree);
+        assertThat(project.resolve(".warren/state.json")).doesNotExist();
+    }
+
+    private record Run(int exitCode, String output) {}
+
+    private static void succeeded(Run run) {
+        assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
+    private static Consumer<Run> says(String text) {
+        return run -> assertThat(run.output()).contains(text);
+    }
+
+    private JsonNode status() throws Exception {
+        Run status = warren(Map.of(), "status", "--json");
+        succeeded(status);
+        return new ObjectMapper().readTree(status.output());
+    }
+
+    private static RabbitAdmin admin(JsonNode management) {
+        return new RabbitAdmin(
+                URI.create(management.path("url").asText()),
+                management.path("user").asText(),
+                management.path("password").asText());
+    }
+
+    private static long pid(JsonNode status, String name) {
+        for (JsonNode service : status.path("services")) {
+            if (service.path("name").asText().equals(name)) {
+                return service.path("pid").asLong();
+            }
+        }
+        throw new AssertionError(name + " is not in " + status);
+    }
+
+    private Run warren(Map<String, String> environment, String... arguments) throws Exception {
+        ProcessBuilder builder = Script.warren(project, arguments);
+        builder.environment().put("KNOWN", project.resolve("known").toString());
+        // An engine that does not answer: the broker is the installed one.
+        builder.environment().put("DOCKER_HOST", "unix://" + project.resolve("docker.sock"));
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes());
+        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        return new Run(process.exitValue(), output);
+    }
+
+    private static void writeStub(Path jar) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, StubService.class.getName());
+        String name = StubService.class.getName().replace('.', '/') + ".class";
+        try (OutputStream file = Files.newOutputStream(jar);
+                JarOutputStream out = new JarOutputStream(file, manifest);
+                InputStream code = StubService.class.getClassLoader().getResourceAsStream(name)) {
+            out.putNextEntry(new JarEntry(name));
+            code.transferTo(out);
+        }
+    }
+}
