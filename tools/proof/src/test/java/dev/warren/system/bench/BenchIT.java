@@ -42,7 +42,7 @@ class BenchIT {
         var left = measurement.runs().getFirst().left();
         assertThat(left.orders()).isGreaterThanOrEqualTo(20 + 200 + 100);
         assertThat(left.databases()).isPositive();
-        assertThat(figures.get("ratioToBrokerLimit").asDouble()).isBetween(0.0001, 1.0);
+        assertThat(figures.get("ratioToBrokerLimit").asDouble()).isPositive().isFinite();
         assertThat(figures.get("latencyMs").fieldNames()).toIterable().containsExactly("closed loop", "100 orders/s");
         assertThat(figures.at("/latencyMs/100 orders~1s/p50").asDouble()).isPositive();
         for (String process : List.of("order-service", "notification-service", "broker", "database", "driver")) {

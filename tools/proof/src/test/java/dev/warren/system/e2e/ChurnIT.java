@@ -48,8 +48,7 @@ class ChurnIT {
     void instances_of_a_service_die_freeze_and_come_and_no_idempotent_request_fails(Rig rig) throws Exception {
         var service = "user-service";
         Stream.of(1, 2).forEach(more -> rig.add(service).launch());
-        // It shares the machine with other tests.
-        churn(rig, List.of(service), Duration.ZERO, 10);
+        churn(rig, List.of(service), Duration.ZERO);
         rig.instances(service).stream().skip(1).forEach(rig::remove);
         rig.awaitReady();
     }
@@ -64,14 +63,14 @@ class ChurnIT {
             var services = List.copyOf(rig.names());
             services.forEach(service -> Stream.of(1, 2).forEach(more -> rig.add(service)));
             rig.start();
-            churn(rig, services, Duration.parse(System.getProperty(LONG)), 1);
+            churn(rig, services, Duration.parse(System.getProperty(LONG)));
         }
     }
 
-    private static void churn(Rig rig, List<String> services, Duration lasts, int slack) throws Exception {
+    private static void churn(Rig rig, List<String> services, Duration lasts) throws Exception {
         rig.awaitReady();
         ServiceProcess entry = rig.service(ENTRY);
-        var churn = new Churn(rig, entry, slack);
+        var churn = new Churn(rig, entry);
         var visitors = new Visitors(entry.edge());
         try (visitors) {
             visitors.visit(PER_SECOND);

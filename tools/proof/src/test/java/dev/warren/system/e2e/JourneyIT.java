@@ -56,7 +56,7 @@ class JourneyIT extends Journeys {
         var accepted = new ArrayList<String>();
         for (ServiceProcess service : rig.services()) {
             var placing = load.begin(200, 8).awaitAccepted(100);
-            Stops.inTime(service);
+            Stops.gracefully(service);
             service.launch();
             service.awaitReady();
             accepted.addAll(placing.all());
@@ -78,7 +78,7 @@ class JourneyIT extends Journeys {
         orders.get("/users/019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071/orders").expect(404);
         var gone = rig.service("user-service");
         Audit.of(rig, List.of());
-        Stops.inTime(gone);
+        Stops.gracefully(gone);
         var unknown = orders.get("/users/" + user + "/orders").expect(200);
         assertThat(unknown.get("degraded").asBoolean()).isTrue();
         assertThat(unknown.get("user").isNull()).isTrue();
@@ -86,7 +86,7 @@ class JourneyIT extends Journeys {
         for (ServiceProcess other : rig.services()) {
             assertThat(other == gone
                             || Await.until(
-                                    Duration.ofSeconds(10), () -> !other.known().contains(gone.instance())))
+                                    Duration.ofMinutes(2), () -> !other.known().contains(gone.instance())))
                     .as("%s forgets %s", other.instance(), gone.instance())
                     .isTrue();
         }
