@@ -2,6 +2,7 @@ package dev.warren.system.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -12,8 +13,9 @@ class CpuTimeTest {
     @Test
     void this_process_is_the_driver_and_its_time_passes() {
         var before = CpuTime.of(Map.of());
-        long until = System.nanoTime() + 60_000_000;
-        while (System.nanoTime() < until) {
+        var threads = ManagementFactory.getThreadMXBean();
+        long until = threads.getCurrentThreadCpuTime() + 60_000_000;
+        while (threads.getCurrentThreadCpuTime() < until) {
             Thread.onSpinWait();
         }
 
@@ -25,10 +27,15 @@ class CpuTimeTest {
     @EnabledOnOs(OS.LINUX)
     void children_that_have_ended_count_with_their_parent() throws Exception {
         var shell = new ProcessBuilder(
-                        "sh", "-c", "sh -c 'n=0; while [ $n -lt 200000 ]; do n=$((n+1)); done'; echo done; read end")
+                        "sh",
+                        "-c",
+                        "read start; sh -c 'n=0; while [ $n -lt 200000 ]; do n=$((n+1)); done'; echo done; read end")
                 .start();
         try {
             var before = CpuTime.of(Map.of("shell", shell.pid()));
+            // The child starts only now, so all of its CPU time comes after the first reading.
+            shell.getOutputStream().write('\n');
+            shell.getOutputStream().flush();
             assertThat(shell.inputReader().readLine()).isEqualTo("done");
 
             var used = CpuTime.of(Map.of("shell", shell.pid())).perOrderSince(before, 1);

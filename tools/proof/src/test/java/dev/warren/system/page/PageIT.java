@@ -65,25 +65,31 @@ class PageIT {
     }
 
     @Test
-    void an_order_is_opened_from_the_list_and_cancelled() {
-        visit.section("sample-kind").selectOption("pm_card_slow");
-        visit.button("Place 1").click();
-        latest().filter(new Locator.FilterOptions().setHasText("payment asked for"))
-                .first()
-                .click();
-        visit.sees("order-state", "Credit reserved, payment asked for");
-        visit.sees(
-                "order-waits",
-                Pattern.compile("payment-service to capture the money, until \\d\\d:\\d\\d:\\d\\d, for .* more"));
-        visit.sees("order-next", "the order is confirmed");
-        visit.screenshot("order", "order");
+    void an_order_is_opened_from_the_list_and_cancelled() throws Exception {
+        // Every call of the provider times out, so the order waits for its payment however slow the browser is.
+        door.put("/simulated-provider", Map.of("latency", "10s")).expect(200);
+        try {
+            visit.section("sample-kind").selectOption("pm_card_visa");
+            visit.button("Place 1").click();
+            latest().filter(new Locator.FilterOptions().setHasText("payment asked for"))
+                    .first()
+                    .click();
+            visit.sees("order-state", "Credit reserved, payment asked for");
+            visit.sees(
+                    "order-waits",
+                    Pattern.compile("payment-service to capture the money, until \\d\\d:\\d\\d:\\d\\d, for .* more"));
+            visit.sees("order-next", "the order is confirmed");
+            visit.screenshot("order", "order");
 
-        visit.button("Cancel the order…").click();
-        visit.inDialog("Cancel the order").click();
+            visit.button("Cancel the order…").click();
+            visit.inDialog("Cancel the order").click();
 
-        visit.sees("order-state", "Cancelled: ");
-        visit.sees("order-timeline", "order.cancelled.v1");
-        visit.sees("order-next", "as if it had never been");
+            visit.sees("order-state", "Cancelled: ");
+            visit.sees("order-timeline", "order.cancelled.v1");
+            visit.sees("order-next", "as if it had never been");
+        } finally {
+            door.put("/simulated-provider", Map.of()).expect(200);
+        }
     }
 
     @Test

@@ -20,9 +20,9 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,17 +62,17 @@ class StripeShopIT {
     void start(Rig rig) throws IOException {
         system = rig;
         door = rig.edge("order-service");
-        var settings = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
-        settings.put("PAYMENTS_PROVIDER_CUSTOMER_WAIT", "30s");
-        restart(new Site.Extras(List.of(), settings));
+        restart(new Site.Extras(
+                List.of(), StripeStandIn.environment(rig.stripe().uri())));
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
         visit = Chromium.visit(rig.service("order-service"), Chromium.calmDesktop());
     }
 
     @AfterAll
-    void an_authentication_left_alone_has_cancelled_its_order_and_the_books_balance() throws IOException {
+    void an_authentication_left_alone_has_cancelled_its_order_and_the_books_balance() throws Exception {
         Assumptions.assumeTrue(visit != null);
+        expireCustomerWait(leftAlone);
         ends(leftAlone, "Cancelled: the payment was declined", CANCELLED);
         assertThat(new Quiescence(system.live(), Duration.ZERO).await(AT_MOST)).isEmpty();
         var evidence = new Collector(system.live(), Limits.DEFAULT, Interference.NONE)
@@ -234,6 +234,20 @@ class StripeShopIT {
                                 it -> it.at(field).asText().equals(value))
                         .get("id")
                         .asText();
+    }
+
+    /** Moves the end of the wait into the past. A short wait for all orders could expire while another test authenticates. */
+    private void expireCustomerWait(String order) throws SQLException {
+        payment(order, "/action", "AUTHENTICATE");
+        try (var connection = system.database().connect("payment-service");
+                var update = connection.prepareStatement("""
+                        update payments set deadline = now(), details = regexp_replace(details, '"until":"[0-9]{4}', '"until":"2000')
+                        where order_id = ?::uuid and details like '%"until":"%'""")) {
+            update.setString(1, order);
+            assertThat(update.executeUpdate())
+                    .as("payments that wait for the customer")
+                    .isOne();
+        }
     }
 
     private void decide(String payment, String reference, boolean succeeds) {

@@ -14,6 +14,7 @@ import dev.warren.system.tour.Tour;
 import dev.warren.system.tour.Tour.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +32,12 @@ class TourIT {
     void it_breaks_the_system_waits_for_the_deadline_repairs_its_own_and_the_books_balance(Rig system)
             throws Exception {
         ServiceProcess orders = system.service("order-service");
-        setPaymentDeadline(system, "5s");
+        // The tour waits for a deadline of less than 90 seconds. The listener brings it forward.
+        setPaymentDeadline(system, "80s");
         var told = new ArrayList<String>();
         Set<String> before = violations(system);
         try (var foreign = new ForeignLetters(system)) {
-            new Tour(orders.edge(), system.broker().administrator(), new Listener(told, system.edge("payment-service")))
-                    .run();
+            new Tour(orders.edge(), system.broker().administrator(), new Listener(told, system)).run();
             foreign.areUntouched();
         } finally {
             setPaymentDeadline(system, null);
@@ -80,14 +81,29 @@ class TourIT {
                 Files.readString(system.service("order-service").log()).contains(taken));
     }
 
-    private record Listener(List<String> told, Edge payments) implements Guide {
+    /** Makes the payment deadlines that this test has shortened expire now. */
+    private static void expirePaymentDeadlines(Rig system) {
+        try (var connection = system.database().connect("order-service");
+                var statement = connection.createStatement()) {
+            statement.execute("""
+                    update orders set deadline = now() where id in (
+                        select id from orders where status = 'CREDIT_RESERVED' and deadline < now() + interval '90 seconds'
+                        order by id for update)""");
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private record Listener(List<String> told, Rig system) implements Guide {
 
         @Override
         public void begins(int number, String title, String text) {
             told.add(number + ": " + title + ": " + text);
             if (title.startsWith("Watch it")) {
+                Edge payments = system.edge("payment-service");
                 await().untilAsserted(() ->
                         assertThat(payments.troubles()).anyMatch(it -> it.startsWith("payment-provider: ")));
+                expirePaymentDeadlines(system);
             }
         }
 
