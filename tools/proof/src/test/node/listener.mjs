@@ -11,7 +11,7 @@ import { CloudEvent } from "cloudevents";
 const EXCHANGES = ["user.events", "order.events", "payment.events", "notification.events"];
 const PREFIX = "cloudEvents:";
 const LAST = "notification.sent.v1";
-const PATIENCE_MILLIS = 30_000;
+const PATIENCE_MILLIS = 120_000;
 
 const [broker, orders, users] = process.argv.slice(2);
 

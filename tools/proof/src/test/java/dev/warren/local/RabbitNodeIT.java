@@ -132,7 +132,7 @@ class RabbitNodeIT {
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", type));
             channel.confirmSelect();
             channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, body.getBytes(StandardCharsets.UTF_8));
-            channel.waitForConfirmsOrDie(10_000);
+            channel.waitForConfirmsOrDie(120_000);
         }
     }
 

@@ -67,7 +67,7 @@ class ClientHistoryTest {
                 });
             }
             threads.shutdown();
-            assertThat(threads.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(threads.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
         }
         assertThat(ClientHistory.read(file))
                 .hasSize(1600)

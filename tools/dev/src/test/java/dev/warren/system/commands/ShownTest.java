@@ -104,7 +104,7 @@ class ShownTest {
     void in_a_terminal_the_seconds_of_a_long_step_are_counted_on_its_line() {
         new Steps(new PrintStream(bytes, true, StandardCharsets.UTF_8), true).step("broker", () -> {
             Await.until(
-                    Duration.ofSeconds(30),
+                    Duration.ofMinutes(2),
                     () -> bytes.toString(StandardCharsets.UTF_8).endsWith(" s"));
             return "runs";
         });

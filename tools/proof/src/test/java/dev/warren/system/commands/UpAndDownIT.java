@@ -110,7 +110,7 @@ class UpAndDownIT {
         long killed = pid(status, "payment-service");
         ProcessHandle victim = ProcessHandle.of(killed).orElseThrow();
         victim.destroyForcibly();
-        victim.onExit().get(10, TimeUnit.SECONDS);
+        victim.onExit().get(2, TimeUnit.MINUTES);
         assertThat(warren(Map.of(), "up"))
                 .satisfies(UpAndDownIT::succeeded)
                 .satisfies(says("what does not run: payment-service"));

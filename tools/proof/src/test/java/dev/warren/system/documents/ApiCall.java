@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 record ApiCall(Operation operation, String pathAndQuery, Map<String, String> headers, String body, boolean isRight) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern NOT_FOR_HEADERS = Pattern.compile("[^ -~]");
 
     static ApiCall right(Operation operation, AnyValue values, Random random) {

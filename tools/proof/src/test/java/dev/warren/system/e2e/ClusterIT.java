@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
-import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,13 +26,12 @@ class ClusterIT {
             rig.broker().kill();
 
             String order = load.place();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> rig.edge("order-service")
-                            .get("/orders/" + order)
-                            .expect(200)
-                            .get("status")
-                            .asText()
-                            .equals("CONFIRMED"));
+            await().until(() -> rig.edge("order-service")
+                    .get("/orders/" + order)
+                    .expect(200)
+                    .get("status")
+                    .asText()
+                    .equals("CONFIRMED"));
 
             rig.broker().start();
             var all = new ArrayList<>(placing.all());

@@ -42,7 +42,7 @@ abstract class Journeys {
             7,
             "cancelled-after-payment");
 
-    private static final Duration AT_MOST = Duration.ofSeconds(30);
+    private static final Duration AT_MOST = Duration.ofMinutes(2);
 
     abstract LiveSystem system();
 

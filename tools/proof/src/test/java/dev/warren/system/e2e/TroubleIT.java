@@ -74,9 +74,7 @@ class TroubleIT {
                 .as("Retry-After, in seconds")
                 .isBetween(1L, 60L);
         // A read may have refused the order; at rest the writing thread looks only every four seconds.
-        assertThat(Await.until(
-                        Duration.ofSeconds(15),
-                        () -> !system.service("order-service").isReady()))
+        assertThat(Await.until(SOON, () -> !system.service("order-service").isReady()))
                 .as("not ready without a database")
                 .isTrue();
         assertThat(told("consuming")).startsWith("paused: the database is away");

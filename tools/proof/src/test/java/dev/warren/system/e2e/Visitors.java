@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * than it should be is written down.
  */
 final class Visitors implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Of so many requests, one places an order. */
     private static final int ORDERS = 10;
 

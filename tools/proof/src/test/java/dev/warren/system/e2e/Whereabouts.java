@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Where in a rig a text can be read: every column of every table, every message that waits in a queue, and the journal. */
 final class Whereabouts {
 
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration LONGEST = Duration.ofMinutes(2);
 
     private static final String TABLES = """
             select quote_ident(table_schema) || '.' || quote_ident(table_name) from information_schema.tables

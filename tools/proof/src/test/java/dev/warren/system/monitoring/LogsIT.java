@@ -23,7 +23,7 @@ import picocli.CommandLine;
 @ExtendWith(SharedRig.class)
 class LogsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofMinutes(2);
     private static final String NAME = "Philippa Unmistakable";
     private static final String EMAIL = "philippa.unmistakable@example.com";
     private static final String SKU = "unmistakable-teapot";

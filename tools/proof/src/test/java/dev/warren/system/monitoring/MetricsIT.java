@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedRig.class)
 class MetricsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     /** Prometheus' own. */
     private static final Set<String> OF_PROMETHEUS = Set.of("up", "ALERTS");

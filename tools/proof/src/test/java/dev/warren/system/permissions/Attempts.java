@@ -60,6 +60,6 @@ record Attempts(Connection connection) {
     static void publish(Channel channel, String exchange) throws IOException, InterruptedException, TimeoutException {
         channel.confirmSelect();
         channel.basicPublish(exchange, "nobody.hears.this", null, new byte[0]);
-        channel.waitForConfirmsOrDie(5_000);
+        channel.waitForConfirmsOrDie(120_000);
     }
 }

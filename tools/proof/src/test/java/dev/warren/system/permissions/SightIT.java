@@ -12,7 +12,6 @@ import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import dev.warren.system.topology.SystemTopology;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,9 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(SharedRig.class)
 class SightIT {
-
-    /** Queues are looked at again every few seconds. */
-    private static final Duration ALL_IS_LOOKED_AT = Duration.ofSeconds(30);
 
     private static Rig system;
 
@@ -53,8 +49,8 @@ class SightIT {
         service.toBroker().trouble(seen);
         service.toBroker().reset();
         try {
-            await().atMost(ALL_IS_LOOKED_AT)
-                    .untilAsserted(() -> assertThat(seen.names()).containsAll(expected(participant)));
+            // Queues are checked again every few seconds.
+            await().untilAsserted(() -> assertThat(seen.names()).containsAll(expected(participant)));
         } finally {
             service.toBroker().heal();
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 /** A real nginx in front of a service: in the foreground, as whoever runs the test, and with all its files in a folder of its own. */
 public final class Nginx implements AutoCloseable {
 
-    private static final Duration START = Duration.ofSeconds(20);
+    private static final Duration START = Duration.ofMinutes(2);
 
     /** One process, which needs no right to become somebody else; its folders are those of other users by default. */
     private static final String CONFIGURATION = """

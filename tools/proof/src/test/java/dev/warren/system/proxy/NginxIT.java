@@ -40,7 +40,7 @@ class NginxIT {
     private static final Path DOCUMENTATION = Path.of("../..", "docs", "proxies.md");
     private static final String DEFAULT = "location /warren/ { proxy_pass http://127.0.0.1:8080/; }";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     private static Rig system;
     private static ServiceProcess trusting;

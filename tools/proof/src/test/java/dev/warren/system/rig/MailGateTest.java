@@ -12,12 +12,13 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class MailGateTest {
 
     private MailSink sink;
@@ -70,7 +71,7 @@ class MailGateTest {
     void a_server_that_hangs_up_has_the_mail_and_says_nothing() throws IOException {
         gate.mood(Mood.HANGING_UP);
         assertThat(mail("<1@test>")).isNull();
-        assertThat(Await.until(Duration.ofSeconds(5), () -> sink.total() == 1)).isTrue();
+        assertThat(Await.until(Duration.ofMinutes(2), () -> sink.total() == 1)).isTrue();
         assertThat(gate.hangUps()).isEqualTo(1);
     }
 

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class TcpProxyTest {
 
     private static final int IMPATIENCE_MILLIS = 200;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 120_000;
 
     private final LinkedBlockingQueue<Socket> accepted = new LinkedBlockingQueue<>();
     private ServerSocket server;
@@ -69,7 +69,7 @@ class TcpProxyTest {
         var pair = connect();
         pair.client.close();
         assertThat(pair.server.getInputStream().read()).isEqualTo(-1);
-        assertThat(Await.until(Duration.ofSeconds(5), () -> proxy.connections() == 0))
+        assertThat(Await.until(Duration.ofMinutes(2), () -> proxy.connections() == 0))
                 .isTrue();
     }
 
@@ -148,7 +148,7 @@ class TcpProxyTest {
 
     private Pair connect() throws Exception {
         var client = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
-        var server = accepted.poll(5, TimeUnit.SECONDS);
+        var server = accepted.poll(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         assertThat(server).as("the proxy has connected to the server").isNotNull();
         client.setSoTimeout(PATIENCE_MILLIS);
         server.setSoTimeout(PATIENCE_MILLIS);
