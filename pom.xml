@@ -639,6 +639,57 @@
             </build>
         </profile>
         <profile>
+            <!-- A published module keeps the jar of its latest release, and must stay compatible with it. -->
+            <id>compatibility</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/released/api.jar</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.github.siom79.japicmp</groupId>
+                        <artifactId>japicmp-maven-plugin</artifactId>
+                        <version>0.27.0</version>
+                        <configuration>
+                            <oldVersion>
+                                <file>
+                                    <path>${project.basedir}/src/released/api.jar</path>
+                                </file>
+                            </oldVersion>
+                            <newVersion>
+                                <file>
+                                    <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                                </file>
+                            </newVersion>
+                            <parameter>
+                                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                                <onlyModified>true</onlyModified>
+                                <skipHtmlReport>true</skipHtmlReport>
+                                <skipMarkdownReport>true</skipMarkdownReport>
+                                <skipXmlReport>true</skipXmlReport>
+                                <excludes>
+                                    <!-- The classes that Micronaut generates for beans. -->
+                                    <exclude>*.$*</exclude>
+                                </excludes>
+                            </parameter>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>compatibility</id>
+                                <phase>pre-integration-test</phase>
+                                <goals>
+                                    <goal>cmp</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- What only ./warren contest needs. -->
             <id>contest</id>
             <modules>
