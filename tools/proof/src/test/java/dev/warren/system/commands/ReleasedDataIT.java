@@ -1,0 +1,144 @@
+package dev.warren.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.local.Command;
+import dev.warren.local.RabbitAdmin;
+import dev.warren.system.load.Edge;
+import dev.warren.system.rig.NeedsNoSystem;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Starts this version on the data of each released format: the folder {@code .warren} of a system whose services were
+ * killed with orders in progress, and the messages that were in its queues.
+ */
+@NeedsNoSystem
+@Order(NeedsNoSystem.LATE)
+class ReleasedDataIT {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The data gets older every day, and the test must not depend on that. */
+    private static final Map<String, String> KEEP_KEYS =
+            Map.of("ORDERS_IDEMPOTENCY_RETENTION", "3650d", "USERS_IDEMPOTENCY_RETENTION", "3650d");
+
+    @RegisterExtension
+    final ScratchProject project = new ScratchProject();
+
+    private final Edge orders = new Edge(URI.create("http://127.0.0.1:8080"));
+
+    static List<Path> formats() {
+        Path released = Path.of("src/test/resources/released");
+        return List.of(released.toFile().list()).stream()
+                .sorted()
+                .map(released::resolve)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("formats")
+    void everything_stored_is_there_and_open_orders_are_confirmed(Path format) throws Exception {
+        JsonNode expected = JSON.readTree(format.resolve("expected.json").toFile());
+        var unpacked = Command.of("tar", "-C", project.folder().toString(), "-xJf", format + "/dot-warren.tar.xz")
+                .run();
+        assertThat(unpacked.succeeded()).as(unpacked.tail()).isTrue();
+
+        project.warren(KEEP_KEYS, "up");
+        restoreQueues(JSON.readTree(format.resolve("queues.json").toFile()));
+
+        assertThat(expected.get("wait for the provider, then end as CONFIRMED"))
+                .isNotEmpty()
+                .allSatisfy(id -> awaitConfirmed(id.asText()));
+        assertThat(expected.get("ended").properties())
+                .isNotEmpty()
+                .allSatisfy(order -> assertContains(orders.read("/orders/" + order.getKey()), order.getValue()));
+        orders.get("/users/" + expected.at("/users/ada").asText()).expect(200);
+        orders.get("/users/" + expected.at("/users/erased").asText()).expect(410);
+        assertThat(placeAgain(expected.at("/users/ada").asText()))
+                .isEqualTo(expected.at("/idempotency keys that still answer the same/released-order"));
+        assertThat(orders.read("/dead-letters").get("items"))
+                .hasSize(expected.at("/dead letters/order-service").asInt());
+        for (JsonNode request : expected.path("answers that still hold all this")) {
+            assertContains(orders.read(request.get("path").asText()), request.get("answer"));
+        }
+        for (var setting : expected.path("live settings").properties()) {
+            assertThat(project.warren("settings", "list").lines())
+                    .anyMatch(line -> line.contains(setting.getKey())
+                            && line.contains(setting.getValue().asText()));
+        }
+    }
+
+    private void restoreQueues(JsonNode queues) throws Exception {
+        JsonNode management = JSON.readTree(project.warren("status", "--json")).at("/broker/management");
+        var broker = new RabbitAdmin(
+                URI.create(management.get("url").asText()),
+                management.get("user").asText(),
+                management.get("password").asText());
+        for (var queue : queues.properties()) {
+            for (JsonNode stored : queue.getValue()) {
+                ObjectNode message = ((ObjectNode) stored).put("routing_key", queue.getKey());
+                message.withObject("/properties/headers").remove("x-delivery-count");
+                assertThat(broker.post("exchanges/warren/amq.default/publish", message)
+                                .path("routed")
+                                .asBoolean())
+                        .as("routed to %s", queue.getKey())
+                        .isTrue();
+            }
+        }
+    }
+
+    private void awaitConfirmed(String order) {
+        await().atMost(Duration.ofMinutes(3)).ignoreExceptions().untilAsserted(() -> {
+            retryUnresolvedPayments(order);
+            JsonNode found = orders.read("/orders/" + order);
+            assertThat(found.get("status").asText()).as(order).isEqualTo("CONFIRMED");
+            assertThat(found.get("settled").asBoolean()).as(order).isTrue();
+        });
+    }
+
+    /** A payment so old that the provider may have forgotten its idempotency key waits for an operator. */
+    private void retryUnresolvedPayments(String order) throws IOException {
+        for (JsonNode payment : orders.read("/payments?orderId=" + order).get("items")) {
+            if (payment.get("status").asText().equals("UNRESOLVED")) {
+                orders.post("/payments/" + payment.get("id").asText() + "/retry");
+            }
+        }
+    }
+
+    private JsonNode placeAgain(String user) throws IOException {
+        JsonNode order = JSON.readTree("""
+                {"userId": "%s", "paymentMethod": "pm_card_visa",
+                 "items": [{"sku": "BOOK-1", "quantity": 2, "unitPrice": {"amount": "12.50", "currency": "EUR"}}]}
+                """.formatted(user));
+        return orders.post("/orders", order, Map.of("Idempotency-Key", "released-order"))
+                .body()
+                .path("id");
+    }
+
+    /** A response may have gained fields, but it has lost none. */
+    private static void assertContains(JsonNode actual, JsonNode released) {
+        if (released.isObject()) {
+            released.properties().forEach(field -> assertContains(actual.path(field.getKey()), field.getValue()));
+        } else if (released.isArray()) {
+            assertThat(actual.size()).as("the size of %s", actual).isEqualTo(released.size());
+            for (int i = 0; i < released.size(); i++) {
+                assertContains(actual.get(i), released.get(i));
+            }
+        } else {
+            assertThat(actual.toString()).isEqualTo(released.toString());
+        }
+    }
+}
