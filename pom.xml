@@ -697,7 +697,7 @@
             </modules>
         </profile>
         <profile>
-            <!-- Of builds that have nothing from here but their dependencies: ./warren test asks for them. -->
+            <!-- Of builds that have nothing from here but their dependencies: the full test run includes them. -->
             <id>examples</id>
             <modules>
                 <module>examples/plain-java</module>

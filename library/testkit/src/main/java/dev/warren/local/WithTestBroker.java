@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * Runs a Maven build with all its tests, with what they need of the machine: programs, which are installed when they are missing
  * and that is allowed, and one real broker for all JVMs in it, which every {@link TestBroker} below finds by {@code
  * WARREN_TEST_AMQP_URI}. What was started is stopped however the build ends. What cannot be had is told before and after, and
- * leaves out the tests that need it; where {@code CI} is true, it is a failure.
+ * leaves out the tests that need it; where {@code CI} is true, it is a failure. With the system property {@code
+ * warren.test.broker-only=true}, the broker is the only program that it looks for.
  */
 public final class WithTestBroker {
     private static final Duration CHILD_STOPS = Duration.ofSeconds(30);
@@ -88,7 +89,8 @@ public final class WithTestBroker {
     private static List<TestTool> missingTools() {
         List<TestTool> missing = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
-        for (TestTool tool : TestTool.values()) {
+        boolean brokerOnly = Boolean.getBoolean("warren.test.broker-only");
+        for (TestTool tool : brokerOnly ? List.of(TestTool.RABBITMQ) : List.of(TestTool.values())) {
             if (tool.find().isEmpty()) {
                 System.out.println("getting what some tests need: " + tool.program());
                 tool.install().ifPresent(reason -> {

@@ -142,9 +142,15 @@ public final class Warren {
     }
 
     /** Here for its help alone. */
-    @Command(name = "test", description = "Run the tests, with one real broker for all. Other options go to Maven.")
+    @Command(
+            name = "test",
+            description =
+                    "Run the code checks, the unit tests and the main integration tests. Other options go to Maven.")
     @SuppressWarnings("unused") // the script reads the options
     static final class TestCommand {
+        @Option(names = "--all", description = "Also run the slow tests, the examples and the released programs.")
+        private boolean all;
+
         @Option(names = "--against-compose", description = "Test the containers that run: orders, restarts and growth.")
         private boolean againstCompose;
 
