@@ -42,13 +42,6 @@
         <module>library/extras/logs</module>
         <module>library/extras/settings</module>
         <module>library/extras/webhooks</module>
-        <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
-        <module>order-service</module>
-        <module>user-service</module>
-        <module>payment-service</module>
-        <module>notification-service</module>
-        <module>tools/dev</module>
-        <module>tools/proof</module>
         <module>library/relocated/edge</module>
         <module>library/relocated/local</module>
     </modules>
@@ -573,10 +566,78 @@
 
     <profiles>
         <profile>
+            <id>shop</id>
+            <activation>
+                <property>
+                    <name>!library</name>
+                </property>
+            </activation>
+            <modules>
+                <!-- Services in the order in which an order meets them: ports on a developer's machine follow from it, 8080 for the first. -->
+                <module>order-service</module>
+                <module>user-service</module>
+                <module>payment-service</module>
+                <module>notification-service</module>
+                <module>tools/dev</module>
+                <module>tools/proof</module>
+            </modules>
+        </profile>
+        <profile>
+            <!-- ./mvnw install -Dlibrary. Tests and checks are unbound, because Maven downloads the dependencies of skipped ones. -->
+            <id>library</id>
+            <activation>
+                <property>
+                    <name>library</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-resources-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-testResources</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-test</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The formatter and Error Prone work in the compiler of the JVM that Maven runs on, so they need one that knows our language level. -->
             <id>format</id>
             <activation>
                 <jdk>[21,)</jdk>
+                <property>
+                    <name>!library</name>
+                </property>
             </activation>
             <build>
                 <pluginManagement>
@@ -642,6 +703,9 @@
             <!-- A published module keeps the jar of its latest release, and must stay compatible with it. -->
             <id>compatibility</id>
             <activation>
+                <property>
+                    <name>!library</name>
+                </property>
                 <file>
                     <exists>${basedir}/src/released/api.jar</exists>
                 </file>
