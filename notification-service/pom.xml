@@ -66,6 +66,11 @@
 
         <dependency>
             <groupId>dev.warren</groupId>
+            <artifactId>warren-simulation</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
             <scope>test</scope>
             <exclusions>

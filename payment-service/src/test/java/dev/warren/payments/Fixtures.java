@@ -28,10 +28,12 @@ import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
+import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** One order and what can have become of its payment. */
 public final class Fixtures {
@@ -135,5 +137,10 @@ public final class Fixtures {
 
     public static Unresolved aRefundThatNobodyAnswered() {
         return new Unresolved(aPaymentBeingRefunded(), KEYS_VALID_UNTIL);
+    }
+
+    /** Starts a story at {@link #LATER}; {@code null} means that there is no payment. */
+    public static Story<Payment, PaymentInput, ProviderCall> given(@Nullable Payment state) {
+        return Story.of(new PaymentDecider(TERMS)).givenState(state).at(LATER);
     }
 }

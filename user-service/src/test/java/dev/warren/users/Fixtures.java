@@ -3,9 +3,11 @@ package dev.warren.users;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.simulation.Story;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Credit;
+import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.Profile;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.Reservation.Refused;
@@ -13,6 +15,7 @@ import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
 import dev.warren.users.domain.Reservation.Tombstone;
 import dev.warren.users.domain.User;
+import dev.warren.users.domain.UserInput;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import dev.warren.users.domain.UserInput.RegisterUser;
@@ -99,5 +102,18 @@ public final class Fixtures {
 
     public static Account anAccountWithAReservation() {
         return accountOf(aUserWithReserved(TOTAL), aReservation());
+    }
+
+    /** Starts a story at {@link #LATER} for a user who has no account. */
+    public static Story<Account, UserInput, Void> givenNoAccount() {
+        return Story.of(new CreditDecider()).at(LATER);
+    }
+
+    public static Story<Account, UserInput, Void> given(Account account) {
+        return givenNoAccount().givenState(account);
+    }
+
+    public static Story<Account, UserInput, Void> given(User user) {
+        return given(accountOf(user));
     }
 }

@@ -42,7 +42,8 @@ public final class Story<S, I, F> {
         return new Story<>(decider, null, BEGINNING, null);
     }
 
-    public Story<S, I, F> givenState(S given) {
+    /** Sets the state of the aggregate; {@code null} means that it does not exist. */
+    public Story<S, I, F> givenState(@Nullable S given) {
         return new Story<>(decider, given, now, null);
     }
 
@@ -55,6 +56,11 @@ public final class Story<S, I, F> {
 
     public Story<S, I, F> after(Duration time) {
         return new Story<>(decider, state, now.plus(time), last);
+    }
+
+    /** Sets the time of the following steps. It may be earlier than {@link #BEGINNING}. */
+    public Story<S, I, F> at(Instant time) {
+        return new Story<>(decider, state, time, last);
     }
 
     public Story<S, I, F> when(I input) {
@@ -83,12 +89,28 @@ public final class Story<S, I, F> {
                         .toList());
     }
 
+    /** Like {@link #expectEvents}, but also compares the sequence and the time of each event. */
+    public Story<S, I, F> expectPublished(Said... expected) {
+        return expect(
+                "the events",
+                List.of(expected),
+                decided().map(Decision.Decided::said).orElse(List.of()));
+    }
+
     /** The last step has asked for these, in this order, and no others. */
     public Story<S, I, F> expectEffects(Object... expected) {
         return expect(
                 "the effects",
                 List.of(expected),
                 decided().map(Decision.Decided::effects).orElse(List.of()));
+    }
+
+    /** Expects that the last input was not ignored. The expectations for state, events and effects also accept an ignored input. */
+    public Story<S, I, F> expectDecided() {
+        if (decided().isEmpty()) {
+            throw new AssertionError("expected a new state but the input was ignored");
+        }
+        return this;
     }
 
     public Story<S, I, F> expectIgnored() {
@@ -99,9 +121,24 @@ public final class Story<S, I, F> {
         return expect("the decision", Decision.contradiction(reason), last);
     }
 
+    /** Expects a contradiction whose reason contains the given text. */
+    public Story<S, I, F> expectContradictionContaining(String text) {
+        if (decision() instanceof Decision.Contradiction<S, F> it && it.reason().contains(text)) {
+            return this;
+        }
+        throw new AssertionError("expected a contradiction containing \"%s\" but was %s".formatted(text, last));
+    }
+
+    /** Returns the decision of the last step, for assertions that this class does not provide. */
+    public Decision<S, F> decision() {
+        if (last == null) {
+            throw new AssertionError("nothing has happened: call when(…) before you expect something");
+        }
+        return last;
+    }
+
     private Optional<Decision.Decided<S, F>> decided() {
-        return switch (last) {
-            case null -> throw new AssertionError("nothing has happened: call when(…) before you expect something");
+        return switch (decision()) {
             case Decision.Contradiction<S, F> it -> throw new AssertionError("it is a contradiction: " + it.reason());
             case Decision.Ignored<S, F> ignored -> Optional.empty();
             case Decision.Decided<S, F> it -> Optional.of(it);

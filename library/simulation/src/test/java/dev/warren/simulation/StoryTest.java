@@ -1,7 +1,11 @@
 package dev.warren.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.messaging.Decider;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.Said;
 import dev.warren.simulation.Trips.Book;
 import dev.warren.simulation.Trips.Input;
 import dev.warren.simulation.Trips.RoomReserved;
@@ -10,7 +14,9 @@ import dev.warren.simulation.Trips.Trip;
 import dev.warren.simulation.Trips.TripCancelled;
 import dev.warren.simulation.Trips.TripSaga;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StoryTest {
@@ -49,5 +55,57 @@ class StoryTest {
         assertThatThrownBy(cancelled::expectIgnored).hasMessageContaining("but was Decided");
         assertThatThrownBy(() -> cancelled.expectContradiction("no")).hasMessageContaining("but was Decided");
         assertThatThrownBy(requested::expectEvents).hasMessageContaining("call when(…)");
+    }
+
+    @Test
+    void published_events_are_compared_with_their_sequence_and_time() {
+        Instant time = Instant.parse("2026-01-01T00:00:00Z");
+        TripCancelled event = new TripCancelled(trip);
+        Story<Trip, Input, Void> cancelled = requested.at(time).when(new TimedOut(trip));
+
+        cancelled.expectPublished(new Said(event, 2, time));
+        assertThatThrownBy(() -> cancelled.expectPublished(new Said(event, 1, time)))
+                .isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> cancelled.expectPublished(new Said(event, 2, Story.BEGINNING)))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    @Test
+    void an_ignored_input_is_not_decided() {
+        Story<Trip, Input, Void> repeated = requested.when(new Book(trip));
+
+        requested.givenState(null).when(new Book(trip)).expectDecided();
+        assertThat(repeated.decision()).isEqualTo(Decision.ignore());
+        assertThatThrownBy(repeated::expectDecided).hasMessageEndingWith("the input was ignored");
+        assertThatThrownBy(requested::decision).hasMessageContaining("call when(…)");
+    }
+
+    @Test
+    void a_contradiction_is_matched_by_a_part_of_its_reason() {
+        Story<String, String, Void> rejected = Story.of(new Rejecting()).when("trip 1");
+
+        rejected.expectContradictionContaining("is unknown");
+        assertThatThrownBy(() -> rejected.expectContradictionContaining("is full"))
+                .hasMessageContaining("trip 1 is unknown");
+        assertThatThrownBy(() -> nothing.when(new Book(trip)).expectContradictionContaining("trip"))
+                .hasMessageContaining("but was Decided");
+    }
+
+    private static final class Rejecting implements Decider<String, String, String, Void> {
+
+        @Override
+        public String hear(Object event, long sequence) {
+            return event.toString();
+        }
+
+        @Override
+        public String key(String input) {
+            return input;
+        }
+
+        @Override
+        public Decision<String, Void> decide(@Nullable String state, String input, Instant now) {
+            return Decision.contradiction(input + " is unknown");
+        }
     }
 }

@@ -21,16 +21,17 @@ import static dev.warren.notifications.Fixtures.cancelled;
 import static dev.warren.notifications.Fixtures.mail;
 import static dev.warren.notifications.Fixtures.sending;
 import static dev.warren.notifications.Fixtures.waiting;
-import static dev.warren.notifications.domain.Story.given;
-import static dev.warren.notifications.domain.Story.givenNobody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
+import dev.warren.events.NotificationEvent.NotificationFailed;
+import dev.warren.events.NotificationEvent.NotificationSent;
 import dev.warren.events.NotificationFailure;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.UserEvent;
+import dev.warren.messaging.Said;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notification.Failed;
 import dev.warren.notifications.domain.Notification.Sending;
@@ -39,7 +40,9 @@ import dev.warren.notifications.domain.Notification.WaitingForAddress;
 import dev.warren.notifications.domain.NotificationInput.ContactHeard;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
+import dev.warren.simulation.Story;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
@@ -54,8 +57,8 @@ class NotificationDeciderTest {
             var next = new Sending(CONFIRMATION, START, i + 1, LATER.plusMillis(pauses.get(i)));
             given(adaWithAddress(it))
                     .when(MAIL.unknown())
-                    .becomes(adaWithAddress(next))
-                    .sends();
+                    .expectState(adaWithAddress(next))
+                    .expectEffects();
             it = next;
         }
     }
@@ -68,9 +71,10 @@ class NotificationDeciderTest {
             var next = new Sending(
                     CONFIRMATION, START, sendingOf(state).attempts() + 1, now.plus(Duration.ofMinutes(minutes)), LATER);
             given(state)
-                    .when(MAIL.putOff(false), now)
-                    .becomes(adaWithAddress(next))
-                    .sends();
+                    .at(now)
+                    .when(MAIL.putOff(false))
+                    .expectState(adaWithAddress(next))
+                    .expectEffects();
             state = adaWithAddress(next);
             now = next.deadline();
         }
@@ -84,21 +88,28 @@ class NotificationDeciderTest {
     void a_mail_that_has_been_put_off_for_five_days_has_failed() {
         var tried = new Sending(CONFIRMATION, START, 40, START.plus(Duration.ofDays(5)), START);
         var tooEarly = START.plus(Duration.ofDays(5)).minusSeconds(1);
-        given(adaWithAddress(tried)).when(MAIL.putOff(false), tooEarly).saysNothing();
+        given(adaWithAddress(tried))
+                .at(tooEarly)
+                .when(MAIL.putOff(false))
+                .expectDecided()
+                .expectEvents();
 
         var now = START.plus(Duration.ofDays(5));
         given(adaWithAddress(tried))
-                .when(MAIL.putOff(false), now)
-                .becomes(adaWithAddress(new Failed(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now)))
-                .saysFailed(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now);
+                .at(now)
+                .when(MAIL.putOff(false))
+                .expectState(adaWithAddress(new Failed(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now)))
+                .expectPublished(failedEvent(CONFIRMATION, NotificationFailure.REFUSED_BY_MAIL_SERVER, now));
     }
 
     @Test
     void a_mail_server_that_was_down_for_long_makes_no_mail_too_old() {
         var waited = new Sending(CONFIRMATION, START, 9_000, LATER);
         given(adaWithAddress(waited))
-                .when(MAIL.putOff(false), START.plus(Duration.ofDays(30)))
-                .saysNothing();
+                .at(START.plus(Duration.ofDays(30)))
+                .when(MAIL.putOff(false))
+                .expectDecided()
+                .expectEvents();
     }
 
     @Test
@@ -106,29 +117,29 @@ class NotificationDeciderTest {
         var resting = new Sending(CONFIRMATION, START, 3, LATER);
         given(adaWithAddress(resting))
                 .when(DEADLINE)
-                .becomes(adaWithAddress(new Sending(CONFIRMATION, START, 3, LATER.plus(Sending.WINDOW))))
-                .sends(MAIL);
+                .expectState(adaWithAddress(new Sending(CONFIRMATION, START, 3, LATER.plus(Sending.WINDOW))))
+                .expectEffects(MAIL);
     }
 
     @Test
     void what_is_only_recorded_is_sent_at_once_and_sends_nothing() {
         var recorded = Notice.of(CONFIRMED, Channel.RECORD);
-        given(adaWithAddress())
-                .by(Channel.RECORD)
+        story(Channel.RECORD)
+                .givenState(adaWithAddress())
                 .when(CONFIRMED)
-                .becomes(adaWithAddress(new Sent(recorded, LATER)))
-                .saysSent(recorded)
-                .sends();
+                .expectState(adaWithAddress(new Sent(recorded, LATER)))
+                .expectPublished(sentEvent(recorded))
+                .expectEffects();
     }
 
     @Test
     void an_order_that_now_costs_something_else_cannot_be() {
         given(adaWithAddress(sending(CONFIRMATION)))
                 .when(new OrderConfirmed(ORDER, ADA, Money.parse("EUR 0.01")))
-                .isImpossible();
+                .expectContradictionContaining("the order costs");
         given(adaWithAddress(sending(CONFIRMATION)))
                 .when(new OrderCancelled(ORDER, ADA, Money.parse("USD 1.00"), CancellationReason.BY_CUSTOMER))
-                .isImpossible();
+                .expectContradictionContaining("the order costs");
     }
 
     @Test
@@ -136,44 +147,60 @@ class NotificationDeciderTest {
         var other = Fixtures.otherConfirmation();
         given(adaWithoutAddress(waiting(CONFIRMATION), waiting(other)))
                 .when(REGISTERED)
-                .becomes(adaWithAddress(Sending.first(CONFIRMATION, LATER), Sending.first(other, LATER)))
-                .saysNothing();
+                .expectState(adaWithAddress(Sending.first(CONFIRMATION, LATER), Sending.first(other, LATER)))
+                .expectEvents();
     }
 
     @Test
     void an_address_that_is_known_at_the_deadline_is_used() {
         var now = START.plus(Fixtures.ADDRESS_DEADLINE);
-        given(adaWithAddress(waiting(CONFIRMATION))).when(DEADLINE, now).sends(mail(CONFIRMATION, now));
+        given(adaWithAddress(waiting(CONFIRMATION))).at(now).when(DEADLINE).expectEffects(mail(CONFIRMATION, now));
     }
 
     @Test
     void a_deadline_that_was_moved_meanwhile_is_no_deadline() {
-        given(adaWithoutAddress(waiting(CONFIRMATION)))
-                .when(DEADLINE, START.plus(Fixtures.ADDRESS_DEADLINE).minusMillis(1))
-                .changesNothing();
+        Recipient recipient = adaWithoutAddress(waiting(CONFIRMATION));
+        given(recipient)
+                .at(START.plus(Fixtures.ADDRESS_DEADLINE).minusMillis(1))
+                .when(DEADLINE)
+                .expectDecided()
+                .expectState(recipient)
+                .expectEffects()
+                .expectEvents();
     }
 
     @Test
     void nothing_that_arrives_late_brings_an_erased_user_back() {
-        given(adaErased()).when(REGISTERED).changesNothing();
+        Recipient recipient = adaErased();
+        given(recipient)
+                .when(REGISTERED)
+                .expectDecided()
+                .expectState(recipient)
+                .expectEffects()
+                .expectEvents();
     }
 
     @Test
     void an_older_address_never_replaces_a_newer_one() {
         var newer = new ContactHeard(ADA, new Contact.Known("Ada King", "ada.king@example.org", 3));
-        given(adaWithAddress()).when(newer).becomes(ada(newer.contact()));
-        given(ada(newer.contact())).when(REGISTERED).changesNothing();
+        given(adaWithAddress()).when(newer).expectState(ada(newer.contact()));
+        Recipient recipient = ada(newer.contact());
+        given(recipient)
+                .when(REGISTERED)
+                .expectDecided()
+                .expectState(recipient)
+                .expectEffects()
+                .expectEvents();
     }
 
     @Test
     void what_is_only_recorded_needs_an_address_all_the_same() {
         var recorded = Notice.of(CONFIRMED, Channel.RECORD);
-        givenNobody()
-                .by(Channel.RECORD)
+        story(Channel.RECORD)
                 .when(CONFIRMED)
-                .becomes(adaWithoutAddress(
+                .expectState(adaWithoutAddress(
                         new WaitingForAddress(recorded, LATER, LATER.plus(Fixtures.ADDRESS_DEADLINE))))
-                .saysNothing();
+                .expectEvents();
     }
 
     @Test
@@ -210,5 +237,35 @@ class NotificationDeciderTest {
                         .toString())
                 .doesNotContain("Ada")
                 .doesNotContain("example.org");
+    }
+
+    private static Story<Recipient, NotificationInput, SendMail> story(Channel channel) {
+        return Story.of(new NotificationDecider(channel, Fixtures.ADDRESS_DEADLINE))
+                .at(LATER);
+    }
+
+    private static Story<Recipient, NotificationInput, SendMail> given(Recipient state) {
+        return story(Channel.EMAIL).givenState(state);
+    }
+
+    private static Said sentEvent(Notice notice) {
+        NotificationSent event = new NotificationSent(
+                notice.id(),
+                notice.orderId(),
+                notice.userId(),
+                notice.channel(),
+                notice.topic().published().orElseThrow());
+        return new Said(event, 1, LATER);
+    }
+
+    private static Said failedEvent(Notice notice, NotificationFailure reason, Instant at) {
+        NotificationFailed event = new NotificationFailed(
+                notice.id(),
+                notice.orderId(),
+                notice.userId(),
+                notice.channel(),
+                notice.topic().published().orElseThrow(),
+                reason);
+        return new Said(event, 1, at);
     }
 }

@@ -5,8 +5,19 @@ import static dev.warren.notifications.Fixtures.CONFIRMATION;
 import static dev.warren.notifications.Fixtures.MAIL;
 
 import dev.warren.events.CancellationReason;
+import dev.warren.events.Channel;
+import dev.warren.events.Event;
+import dev.warren.events.NotificationEvent.NotificationFailed;
+import dev.warren.events.NotificationEvent.NotificationSent;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.Decision.Contradiction;
+import dev.warren.messaging.Decision.Decided;
+import dev.warren.messaging.Decision.Ignored;
+import dev.warren.messaging.Said;
 import dev.warren.notifications.Fixtures;
+import dev.warren.simulation.Story;
 import java.time.Instant;
+import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,10 +95,14 @@ class NotificationTableTest {
             skipped                 | deadline         | ignore
             """)
     void every_state_with_every_input(String state, String input, String outcome) {
-        Assertions.assertThat(Story.given(state(state))
-                        .when(input(input), AFTER_EVERY_DEADLINE)
-                        .outcome(CONFIRMATION))
-                .isEqualTo(outcome);
+        Recipient before = state(state);
+        Decision<Recipient, SendMail> decision = Story.of(
+                        new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE))
+                .givenState(before)
+                .at(AFTER_EVERY_DEADLINE)
+                .when(input(input))
+                .decision();
+        Assertions.assertThat(outcome(before, decision, CONFIRMATION)).isEqualTo(outcome);
     }
 
     private static Recipient state(String name) {
@@ -121,5 +136,35 @@ class NotificationTableTest {
             case "deadline" -> Fixtures.DEADLINE;
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private static String outcome(Recipient before, Decision<Recipient, SendMail> decision, Notice notice) {
+        return switch (decision) {
+            case Ignored<Recipient, SendMail> it -> "ignore";
+            case Contradiction<Recipient, SendMail> it -> "impossible";
+            case Decided<Recipient, SendMail> it -> {
+                Notification after = it.state().notifications().get(notice.id());
+                Notification was = before.notifications().get(notice.id());
+                yield after == null || after.equals(was)
+                        ? "ignore"
+                        : NotificationStatus.of(after) + said(it.said(), notice) + sent(it.effects(), notice);
+            }
+        };
+    }
+
+    private static String said(List<Said> said, Notice notice) {
+        return said.stream()
+                .filter(it -> ((Event) it.event()).subject().equals(notice.id().value()))
+                .map(it -> switch (it.event()) {
+                    case NotificationSent sent -> ", says sent";
+                    case NotificationFailed failed -> ", says " + failed.reason();
+                    default -> throw new IllegalStateException(it.event().toString());
+                })
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String sent(List<SendMail> mails, Notice notice) {
+        return mails.stream().anyMatch(mail -> mail.notice().equals(notice)) ? ", sends" : "";
     }
 }

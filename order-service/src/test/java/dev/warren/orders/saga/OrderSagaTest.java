@@ -14,8 +14,6 @@ import static dev.warren.orders.Fixtures.anOrderAwaitingPayment;
 import static dev.warren.orders.Fixtures.anOrderWithoutAnAnswerAboutCredit;
 import static dev.warren.orders.saga.Outstanding.NOTHING;
 import static dev.warren.orders.saga.Outstanding.RELEASE_AND_REFUND;
-import static dev.warren.orders.saga.Story.given;
-import static dev.warren.orders.saga.Story.givenNoOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +24,7 @@ import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.Said;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
@@ -38,10 +37,12 @@ import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
+import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -54,37 +55,39 @@ class OrderSagaTest {
     @Test
     void reserved_credit_requests_the_payment_and_starts_its_deadline() {
         given(anOrderAwaitingCredit())
-                .when(new CreditReserved(ORDER, USER, TOTAL), LATER)
-                .becomes(new AwaitingPayment(
+                .when(new CreditReserved(ORDER, USER, TOTAL))
+                .expectState(new AwaitingPayment(
                         aPurchase(), new Progress(2, START, LATER), LATER.plus(Duration.ofMinutes(15))))
-                .says(new PaymentRequested(ORDER, USER, TOTAL, "pm_card_visa"), 2, LATER);
+                .expectPublished(new Said(new PaymentRequested(ORDER, USER, TOTAL, "pm_card_visa"), 2, LATER));
     }
 
     @Test
     void a_deadline_that_was_moved_or_belonged_to_the_state_before_is_ignored() {
         var waiting = anOrderAwaitingPayment();
         given(waiting)
-                .when(new DeadlinePassed(ORDER), anOrderAwaitingCredit().deadline())
-                .isIgnored();
+                .at(anOrderAwaitingCredit().deadline())
+                .when(new DeadlinePassed(ORDER))
+                .expectIgnored();
         given(waiting)
-                .when(new DeadlinePassed(ORDER), waiting.deadline().minusMillis(1))
-                .isIgnored();
+                .at(waiting.deadline().minusMillis(1))
+                .when(new DeadlinePassed(ORDER))
+                .expectIgnored();
     }
 
     @Test
     void a_customer_can_cancel_a_confirmed_order_which_is_settled_once_credit_and_money_are_back() {
         given(aConfirmedOrder())
-                .when(new CancelOrder(ORDER), LATER)
-                .becomes(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
-                .says(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER), 4, LATER);
+                .when(new CancelOrder(ORDER))
+                .expectState(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
+                .expectPublished(new Said(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER), 4, LATER));
         given(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
-                .when(new CreditReleased(ORDER, USER, TOTAL), LATER)
-                .becomes(cancelled(4, BY_CUSTOMER, Outstanding.REFUND))
-                .saysNothing();
+                .when(new CreditReleased(ORDER, USER, TOTAL))
+                .expectState(cancelled(4, BY_CUSTOMER, Outstanding.REFUND))
+                .expectEvents();
         given(cancelled(4, BY_CUSTOMER, Outstanding.REFUND))
-                .when(new PaymentRefunded(ORDER, USER, TOTAL), LATER)
-                .becomes(cancelled(4, BY_CUSTOMER, NOTHING))
-                .saysNothing();
+                .when(new PaymentRefunded(ORDER, USER, TOTAL))
+                .expectState(cancelled(4, BY_CUSTOMER, NOTHING))
+                .expectEvents();
         assertThat(cancelled(4, BY_CUSTOMER, Outstanding.REFUND).isSettled()).isFalse();
         assertThat(cancelled(4, BY_CUSTOMER, NOTHING).isSettled()).isTrue();
     }
@@ -92,19 +95,21 @@ class OrderSagaTest {
     @Test
     void what_no_order_of_deliveries_explains_is_a_contradiction_that_says_which_and_why() {
         given(anOrderAwaitingCredit())
-                .when(new PaymentCaptured(ORDER, USER, TOTAL), LATER)
-                .isAContradiction(
+                .when(new PaymentCaptured(ORDER, USER, TOTAL))
+                .expectContradiction(
                         "'payment captured' for order %s cannot be: no payment was requested yet".formatted(ORDER));
         given(anOrderAwaitingPayment())
-                .when(new CreditRefused(ORDER, USER, CreditRefusal.UNKNOWN_USER), LATER)
-                .isAContradiction("'credit refused' for order %s cannot be: the credit is reserved".formatted(ORDER));
+                .when(new CreditRefused(ORDER, USER, CreditRefusal.UNKNOWN_USER))
+                .expectContradiction(
+                        "'credit refused' for order %s cannot be: the credit is reserved".formatted(ORDER));
         given(aConfirmedOrder())
-                .when(new PaymentDeclined(ORDER, USER, TOTAL), LATER)
-                .isAContradiction(
+                .when(new PaymentDeclined(ORDER, USER, TOTAL))
+                .expectContradiction(
                         "'payment declined' for order %s cannot be: the payment is captured".formatted(ORDER));
-        givenNoOrder()
-                .when(new CreditReserved(ORDER, USER, TOTAL), LATER)
-                .isAContradiction("'credit reserved' for order %s cannot be: there is no such order".formatted(ORDER));
+        given(null)
+                .when(new CreditReserved(ORDER, USER, TOTAL))
+                .expectContradiction(
+                        "'credit reserved' for order %s cannot be: there is no such order".formatted(ORDER));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -112,8 +117,9 @@ class OrderSagaTest {
     void an_answer_about_another_amount_currency_or_user_is_no_answer_to_the_order(
             Answer answer, Order state, String because) {
         given(state)
-                .when(answer, LATER)
-                .isAContradiction("%s for order %s cannot be: %s".formatted(Decision.inWords(answer), ORDER, because));
+                .when(answer)
+                .expectContradiction(
+                        "%s for order %s cannot be: %s".formatted(Decision.inWords(answer), ORDER, because));
     }
 
     static Stream<Arguments> mistaken() {
@@ -148,9 +154,9 @@ class OrderSagaTest {
     @Test
     void a_release_of_nothing_settles_an_order_whose_credit_was_never_reserved() {
         given(anOrderWithoutAnAnswerAboutCredit())
-                .when(new CreditReleased(ORDER, USER, Money.parse("EUR 0.00")), LATER)
-                .becomes(cancelled(2, CREDIT_TIMEOUT, NOTHING))
-                .saysNothing();
+                .when(new CreditReleased(ORDER, USER, Money.parse("EUR 0.00")))
+                .expectState(cancelled(2, CREDIT_TIMEOUT, NOTHING))
+                .expectEvents();
     }
 
     @Test
@@ -169,6 +175,10 @@ class OrderSagaTest {
                 .hasMessage("orders.payment-deadline must be 1ms..1d but was 25h");
     }
 
+    private static Story<Order, OrderInput, Void> given(@Nullable Order state) {
+        return Story.of(new OrderSaga(Fixtures.DEADLINES)).givenState(state).at(LATER);
+    }
+
     private static Cancelled cancelled(long events, CancellationReason reason, Outstanding outstanding) {
         return new Cancelled(aPurchase(), new Progress(events, START, LATER), reason, outstanding);
     }
@@ -181,11 +191,11 @@ class OrderSagaTest {
                 aPurchase(), new Progress(2, START, LATER), until.plus(Duration.ofMinutes(1)), bank);
 
         given(anOrderAwaitingPayment())
-                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, bank, until), LATER)
-                .becomes(settling)
-                .saysNothing();
+                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, bank, until))
+                .expectState(settling)
+                .expectEvents();
         given(settling)
-                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("customer", 1), LATER), LATER)
-                .isIgnored();
+                .when(new OrderInput.PaymentDelayed(ORDER, USER, TOTAL, new Order.Delay("customer", 1), LATER))
+                .expectIgnored();
     }
 }

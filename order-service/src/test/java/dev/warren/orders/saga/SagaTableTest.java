@@ -4,7 +4,13 @@ import static dev.warren.orders.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.Decision.Contradiction;
+import dev.warren.messaging.Decision.Decided;
+import dev.warren.messaging.Decision.Ignored;
+import dev.warren.messaging.Said;
 import dev.warren.orders.Fixtures;
+import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
@@ -15,8 +21,10 @@ import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -125,7 +133,12 @@ class SagaTableTest {
             """)
     void the_table(String state, String input, String outcome) {
         Instant now = input.equals("deadline") ? AFTER_EVERY_DEADLINE : LATER;
-        assertThat(Story.given(state(state)).when(input(input), now).outcome()).isEqualTo(outcome);
+        Decision<Order, Void> decision = Story.of(new OrderSaga(Fixtures.DEADLINES))
+                .givenState(state(state))
+                .at(now)
+                .when(input(input))
+                .decision();
+        assertThat(outcome(decision)).isEqualTo(outcome);
     }
 
     private static Order state(String name) {
@@ -159,5 +172,27 @@ class SagaTableTest {
             case "refunded" -> new PaymentRefunded(ORDER, Fixtures.USER, Fixtures.TOTAL);
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private static String outcome(Decision<Order, Void> decision) {
+        return switch (decision) {
+            case Ignored<Order, Void> it -> "ignore";
+            case Contradiction<Order, Void> it -> "dead-letter";
+            case Decided<Order, Void> it -> inWords(it.state()) + said(it.said());
+        };
+    }
+
+    private static String inWords(Order order) {
+        return order instanceof Cancelled it
+                ? "CANCELLED %s awaits %s".formatted(it.reason(), it.outstanding())
+                : order.status().name();
+    }
+
+    private static String said(List<Said> said) {
+        return said.stream()
+                .map(it -> it.event().getClass().getSimpleName() + " " + it.sequence())
+                .reduce((one, other) -> one + " and " + other)
+                .map(events -> ", says " + events)
+                .orElse("");
     }
 }

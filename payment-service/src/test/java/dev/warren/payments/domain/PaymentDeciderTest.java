@@ -17,8 +17,8 @@ import static dev.warren.payments.Fixtures.aDeclinedPayment;
 import static dev.warren.payments.Fixtures.aPaymentBeingCaptured;
 import static dev.warren.payments.Fixtures.aPaymentBeingRefunded;
 import static dev.warren.payments.Fixtures.aRefundedPayment;
-import static dev.warren.payments.domain.Story.given;
-import static dev.warren.payments.domain.Story.givenNoPayment;
+import static dev.warren.payments.Fixtures.given;
+import static dev.warren.payments.domain.PaymentTableTest.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,57 +64,59 @@ class PaymentDeciderTest {
 
     @Test
     void a_requested_payment_is_captured_with_a_deadline_by_which_it_is_asked_for_again() {
-        givenNoPayment()
-                .when(REQUESTED, START)
-                .becomes(new Capturing(aBill(), false, new Asking(START, 0, START.plusSeconds(12))))
-                .saysNothing()
-                .asksFor(THE_CAPTURE);
+        given(null)
+                .at(START)
+                .when(REQUESTED)
+                .expectState(new Capturing(aBill(), false, new Asking(START, 0, START.plusSeconds(12))))
+                .expectEvents()
+                .expectEffects(THE_CAPTURE);
     }
 
     @Test
     void an_uncertain_capture_is_no_decline_and_is_asked_for_again_after_a_pause_that_doubles() {
         given(aPaymentBeingCaptured())
                 .when(new CaptureUnknown(ORDER))
-                .becomes(aPaymentBeingCaptured().asking(new Asking(START, 1, LATER.plusMillis(200))))
-                .saysNothing()
-                .asksForNothing();
+                .expectState(aPaymentBeingCaptured().asking(new Asking(START, 1, LATER.plusMillis(200))))
+                .expectEvents()
+                .expectEffects();
         given(aPaymentBeingCaptured().asking(new Asking(START, 3, START)))
                 .when(new CaptureUnknown(ORDER))
-                .becomes(aPaymentBeingCaptured().asking(new Asking(START, 4, LATER.plusMillis(1600))));
+                .expectState(aPaymentBeingCaptured().asking(new Asking(START, 4, LATER.plusMillis(1600))));
         given(aPaymentBeingCaptured().asking(new Asking(START, 3000, START)))
                 .when(new CaptureUnknown(ORDER))
-                .becomes(aPaymentBeingCaptured().asking(new Asking(START, 3001, LATER.plusSeconds(30))));
+                .expectState(aPaymentBeingCaptured().asking(new Asking(START, 3001, LATER.plusSeconds(30))));
     }
 
     @Test
     void a_call_without_an_answer_is_made_again_with_the_same_key() {
         given(aPaymentBeingCaptured())
                 .when(DEADLINE)
-                .becomes(aPaymentBeingCaptured().asking(new Asking(START, 0, LATER.plusSeconds(12))))
-                .asksFor(THE_CAPTURE);
+                .expectState(aPaymentBeingCaptured().asking(new Asking(START, 0, LATER.plusSeconds(12))))
+                .expectEffects(THE_CAPTURE);
     }
 
     @Test
     void a_deadline_that_was_moved_meanwhile_is_no_reason_to_ask() {
-        given(aPaymentBeingCaptured()).when(DEADLINE, START.plusSeconds(11)).isIgnored();
-        given(aPaymentBeingRefunded()).when(DEADLINE, START.plusSeconds(11)).isIgnored();
+        given(aPaymentBeingCaptured()).at(START.plusSeconds(11)).when(DEADLINE).expectIgnored();
+        given(aPaymentBeingRefunded()).at(START.plusSeconds(11)).when(DEADLINE).expectIgnored();
     }
 
     @Test
     void a_key_that_the_provider_may_have_forgotten_is_never_sent_again() {
         given(aPaymentBeingCaptured())
-                .when(DEADLINE, KEYS_VALID_UNTIL)
-                .becomes(new Unresolved(aPaymentBeingCaptured(), KEYS_VALID_UNTIL))
-                .saysNothing()
-                .asksForNothing();
+                .at(KEYS_VALID_UNTIL)
+                .when(DEADLINE)
+                .expectState(new Unresolved(aPaymentBeingCaptured(), KEYS_VALID_UNTIL))
+                .expectEvents()
+                .expectEffects();
     }
 
     @Test
     void an_answer_that_comes_after_all_resolves_a_payment_even_if_its_order_was_cancelled() {
         given(aCaptureThatNobodyAnswered().cancelled())
                 .when(Fixtures.capture(new CaptureAnswer.Taken("capture-reference")))
-                .says(CAPTURED_LATER)
-                .asksFor(new GiveBack(
+                .expectPublished(CAPTURED_LATER)
+                .expectEffects(new GiveBack(
                         ORDER, "refund-" + ORDER, "capture-reference", TOTAL, LATER.plus(Duration.ofHours(23))));
     }
 
@@ -122,27 +124,27 @@ class PaymentDeciderTest {
     void an_uncertain_refund_is_asked_for_again_with_the_same_key() {
         given(aPaymentBeingRefunded())
                 .when(new RefundUnknown(ORDER))
-                .becomes(aPaymentBeingRefunded().asking(new Asking(START, 1, LATER.plusMillis(200))));
+                .expectState(aPaymentBeingRefunded().asking(new Asking(START, 1, LATER.plusMillis(200))));
         given(aPaymentBeingRefunded())
                 .when(DEADLINE)
-                .becomes(aPaymentBeingRefunded().asking(new Asking(START, 0, LATER.plusSeconds(12))))
-                .asksFor(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL));
+                .expectState(aPaymentBeingRefunded().asking(new Asking(START, 0, LATER.plusSeconds(12))))
+                .expectEffects(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL));
     }
 
     @Test
     void an_answered_payment_says_the_same_event_again() {
         given(aCapturedPayment())
                 .when(REQUESTED)
-                .becomes(aCapturedPayment())
-                .says(new Said(aCapturedPayment().event(), 1, START));
+                .expectState(aCapturedPayment())
+                .expectPublished(new Said(aCapturedPayment().event(), 1, START));
         given(aDeclinedPayment())
                 .when(REQUESTED)
-                .becomes(aDeclinedPayment())
-                .says(new Said(aDeclinedPayment().event(), 1, START));
+                .expectState(aDeclinedPayment())
+                .expectPublished(new Said(aDeclinedPayment().event(), 1, START));
         given(aRefundedPayment())
                 .when(REQUESTED)
-                .becomes(aRefundedPayment())
-                .says(new Said(((Payment.Captured) aRefundedPayment()).event(), 2, START));
+                .expectState(aRefundedPayment())
+                .expectPublished(new Said(((Payment.Captured) aRefundedPayment()).event(), 2, START));
     }
 
     @Test
@@ -151,16 +153,17 @@ class PaymentDeciderTest {
         var somebody = UserId.parse("019a0b1c-0000-7000-8000-000000000002");
         given(aCapturedPayment())
                 .when(new OrderCancelled(ORDER, USER, cent))
-                .isImpossible("EUR 42.50 are to be paid, not EUR 0.01");
+                .expectContradiction(reason("order cancelled", "EUR 42.50 are to be paid, not EUR 0.01"));
         given(aPaymentBeingCaptured())
                 .when(new OrderCancelled(ORDER, somebody, TOTAL))
-                .isImpossible("user %s pays for it, not user %s".formatted(USER, somebody));
+                .expectContradiction(
+                        reason("order cancelled", "user %s pays for it, not user %s".formatted(USER, somebody)));
         given(aDeclinedPayment())
                 .when(new PaymentRequested(ORDER, USER, Money.parse("USD 42.50"), "pm_card_visa"))
-                .isImpossible("EUR 42.50 are to be paid, not USD 42.50");
+                .expectContradiction(reason("payment requested", "EUR 42.50 are to be paid, not USD 42.50"));
         given(aRefundedPayment())
                 .when(new PaymentRequested(ORDER, USER, TOTAL, "pm_card_slow"))
-                .isImpossible("it is paid by another method");
+                .expectContradiction(reason("payment requested", "it is paid by another method"));
     }
 
     @Test
@@ -170,9 +173,9 @@ class PaymentDeciderTest {
 
     @Test
     void what_has_a_reference_is_looked_up_however_late() {
-        assertThat(given(Fixtures.aPaymentWaitingFor(Stage.BANK))
-                        .when(DEADLINE, START.plus(Duration.ofDays(40)))
-                        .outcome())
+        assertThat(outcome(given(Fixtures.aPaymentWaitingFor(Stage.BANK))
+                        .at(START.plus(Duration.ofDays(40)))
+                        .when(DEADLINE)))
                 .isEqualTo("SETTLING, calls Capture");
     }
 
@@ -180,8 +183,9 @@ class PaymentDeciderTest {
     void a_customer_who_does_nothing_has_the_payment_cancelled() {
         for (var stage : List.of(Stage.AUTHENTICATION, Stage.ANOTHER_METHOD)) {
             given(Fixtures.aPaymentWaitingFor(stage))
-                    .when(DEADLINE, START.plus(TERMS.customerWait()))
-                    .asksFor(new ProviderCall.Cancel(ORDER, "capture-reference", 1));
+                    .at(START.plus(TERMS.customerWait()))
+                    .when(DEADLINE)
+                    .expectEffects(new ProviderCall.Cancel(ORDER, "capture-reference", 1));
         }
     }
 
@@ -190,7 +194,7 @@ class PaymentDeciderTest {
         var declined = new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD);
         var payment =
                 Fixtures.after(Fixtures.aPaymentWaitingFor(Stage.ANOTHER_METHOD), new MethodChosen(ORDER, "pm_2"));
-        given(payment).when(Fixtures.capture(declined)).isIgnored();
+        given(payment).when(Fixtures.capture(declined)).expectIgnored();
 
         for (int card = 2; card < 5; card++) {
             payment = Fixtures.after(
@@ -199,8 +203,8 @@ class PaymentDeciderTest {
 
         given(payment)
                 .when(new CaptureAnswered(ORDER, 5, declined))
-                .saysNothing()
-                .asksFor(new ProviderCall.Cancel(ORDER, "capture-reference", 5));
+                .expectEvents()
+                .expectEffects(new ProviderCall.Cancel(ORDER, "capture-reference", 5));
     }
 
     @Test
@@ -226,7 +230,7 @@ class PaymentDeciderTest {
             var made = Fixtures.after(
                     failed,
                     new RefundAnswered(ORDER, Returns.of(new Refund(key, part, RefundStatus.SUCCEEDED, "re_1"))));
-            assertThat(given(made).when(new RetryAsked(ORDER)).outcome()).isEqualTo("impossible");
+            assertThat(outcome(given(made).when(new RetryAsked(ORDER)))).isEqualTo("impossible");
         }
     }
 
@@ -234,7 +238,11 @@ class PaymentDeciderTest {
     void a_cancelled_order_is_refunded_when_its_lost_dispute_is_won_after_all() {
         var lost = Fixtures.after(Fixtures.aDisputedPayment(), CANCELLED, Fixtures.dispute(PaymentStep.Outcome.LOST));
 
-        assertThat(given(lost).when(Fixtures.dispute(PaymentStep.Outcome.WON)).outcome())
+        assertThat(outcome(given(lost).when(Fixtures.dispute(PaymentStep.Outcome.WON))))
                 .isEqualTo("REFUNDING, says DisputeClosed 5, calls GiveBack");
+    }
+
+    private static String reason(String input, String because) {
+        return "'%s' for order %s cannot be: %s".formatted(input, ORDER, because);
     }
 }

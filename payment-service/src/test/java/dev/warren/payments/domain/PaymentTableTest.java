@@ -4,6 +4,10 @@ import static dev.warren.payments.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.PaymentStep;
+import dev.warren.messaging.Decision.Contradiction;
+import dev.warren.messaging.Decision.Decided;
+import dev.warren.messaging.Decision.Ignored;
+import dev.warren.messaging.Said;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
@@ -14,6 +18,8 @@ import dev.warren.payments.domain.PaymentInput.Signalled;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.simulation.Story;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -169,7 +175,7 @@ class PaymentTableTest {
             disputed cancelled      | lost             | REFUNDED, says DisputeClosed 3
             """)
     void every_state_with_every_input(String state, String input, String outcome) {
-        assertThat(Story.given(state(state)).when(input(input)).outcome()).isEqualTo(outcome);
+        assertThat(outcome(Fixtures.given(state(state)).when(input(input)))).isEqualTo(outcome);
     }
 
     private static Payment state(String name) {
@@ -218,5 +224,26 @@ class PaymentTableTest {
             case "retry" -> new RetryAsked(ORDER);
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    /** Describes the last decision in the notation of the table. */
+    static String outcome(Story<Payment, PaymentInput, ProviderCall> story) {
+        return switch (story.decision()) {
+            case Ignored<Payment, ProviderCall> it -> "ignore";
+            case Contradiction<Payment, ProviderCall> it -> "impossible";
+            case Decided<Payment, ProviderCall> it ->
+                PaymentStatus.of(it.state()) + said(it.said()) + asked(it.effects());
+        };
+    }
+
+    private static String said(List<Said> said) {
+        return said.isEmpty()
+                ? ""
+                : ", says " + said.getFirst().event().getClass().getSimpleName() + " "
+                        + said.getFirst().sequence();
+    }
+
+    private static String asked(List<ProviderCall> asked) {
+        return asked.isEmpty() ? "" : ", calls " + asked.getFirst().getClass().getSimpleName();
     }
 }

@@ -25,13 +25,14 @@ import static dev.warren.users.Fixtures.anAccountWithAReservation;
 import static dev.warren.users.Fixtures.anErasedUserWithReserved;
 import static dev.warren.users.Fixtures.anOrderCancelledBeforeItWasPlaced;
 import static dev.warren.users.Fixtures.euros;
+import static dev.warren.users.Fixtures.given;
+import static dev.warren.users.Fixtures.givenNoAccount;
 import static dev.warren.users.Fixtures.placed;
-import static dev.warren.users.domain.Story.given;
-import static dev.warren.users.domain.Story.givenNobody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.OrderEvent;
+import dev.warren.messaging.Said;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import java.util.List;
 import org.joda.money.Money;
@@ -43,95 +44,102 @@ class CreditDeciderTest {
 
     @Test
     void registering_under_an_id_that_is_taken_is_impossible() {
-        given(aUser()).when(REGISTER).isImpossible("user " + USER + " has registered already");
+        given(aUser()).when(REGISTER).expectContradictionContaining("user " + USER + " has registered already");
     }
 
     @Test
     void a_refusal_from_before_the_registration_stays() {
         given(accountOfNobody(aRefusal(UNKNOWN_USER)))
                 .when(REGISTER)
-                .becomes(accountOf(aUser(), aRefusal(UNKNOWN_USER)));
+                .expectState(accountOf(aUser(), aRefusal(UNKNOWN_USER)));
     }
 
     @Test
     void an_order_of_exactly_what_is_available_reserves_it_all() {
         var reservation = new Reservation.Reserved(ORDER, USER, euros("57.50"), Answer.first(START));
         given(aUserWithReserved(TOTAL))
-                .when(placed(euros("57.50")), START)
-                .becomes(accountOf(aUserWithReserved(LIMIT), reservation))
-                .says(reservation);
+                .at(START)
+                .when(placed(euros("57.50")))
+                .expectState(accountOf(aUserWithReserved(LIMIT), reservation))
+                .expectPublished(eventOf(reservation));
     }
 
     @Test
     void an_order_of_a_cent_too_much_is_refused() {
         given(aUserWithReserved(TOTAL))
-                .when(placed(euros("57.51")), START)
-                .becomes(accountOf(aUserWithReserved(TOTAL), aRefusal(INSUFFICIENT_CREDIT)))
-                .says(aRefusal(INSUFFICIENT_CREDIT));
+                .at(START)
+                .when(placed(euros("57.51")))
+                .expectState(accountOf(aUserWithReserved(TOTAL), aRefusal(INSUFFICIENT_CREDIT)))
+                .expectPublished(eventOf(aRefusal(INSUFFICIENT_CREDIT)));
     }
 
     @Test
     void an_order_of_an_erased_user_is_refused() {
         var erased = anErasedUserWithReserved(NOTHING);
         given(erased)
-                .when(PLACED, START)
-                .becomes(accountOf(erased, aRefusal(UNKNOWN_USER)))
-                .says(aRefusal(UNKNOWN_USER));
+                .at(START)
+                .when(PLACED)
+                .expectState(accountOf(erased, aRefusal(UNKNOWN_USER)))
+                .expectPublished(eventOf(aRefusal(UNKNOWN_USER)));
     }
 
     @Test
     void a_limit_that_was_lowered_below_what_is_reserved_grants_nothing() {
         var user = new User(USER, ADA, new Credit(euros("10.00"), TOTAL), 3);
         assertThat(user.credit().available()).isEqualTo(NOTHING);
-        given(user).when(placed(euros("0.01")), START).says(aRefusal(INSUFFICIENT_CREDIT));
+        given(user).at(START).when(placed(euros("0.01"))).expectPublished(eventOf(aRefusal(INSUFFICIENT_CREDIT)));
     }
 
     @Test
     void a_total_beside_which_the_sum_would_overflow_is_refused() {
         given(aUserWithReserved(LIMIT))
-                .when(placed(Money.ofMinor(LIMIT.getCurrencyUnit(), Long.MAX_VALUE)), START)
-                .says(aRefusal(INSUFFICIENT_CREDIT));
+                .at(START)
+                .when(placed(Money.ofMinor(LIMIT.getCurrencyUnit(), Long.MAX_VALUE)))
+                .expectPublished(eventOf(aRefusal(INSUFFICIENT_CREDIT)));
     }
 
     @Test
     void a_reserved_order_placed_again_is_answered_as_before() {
         given(anAccountWithAReservation())
                 .when(PLACED)
-                .becomes(anAccountWithAReservation())
-                .says(aReservation());
+                .expectState(anAccountWithAReservation())
+                .expectPublished(eventOf(aReservation()));
     }
 
     @Test
     void a_refused_order_placed_again_is_answered_as_before_although_there_is_credit_by_now() {
         given(accountOf(aUser(), aRefusal()))
                 .when(PLACED)
-                .becomes(accountOf(aUser(), aRefusal()))
-                .says(aRefusal());
+                .expectState(accountOf(aUser(), aRefusal()))
+                .expectPublished(eventOf(aRefusal()));
     }
 
     @Test
     void a_cancelled_order_of_an_erased_user_gives_back_what_it_reserved() {
         given(accountOf(anErasedUserWithReserved(TOTAL), aReservation()))
-                .when(CANCELLED, START)
-                .becomes(accountOf(anErasedUserWithReserved(NOTHING), aReleasedReservation()))
-                .says(aReleasedReservation());
+                .at(START)
+                .when(CANCELLED)
+                .expectState(accountOf(anErasedUserWithReserved(NOTHING), aReleasedReservation()))
+                .expectPublished(eventOf(aReleasedReservation()));
     }
 
     /** It may have been cancelled by its customer before it heard of the refusal, and waits for the release. */
     @Test
     void a_cancelled_order_that_was_refused_is_answered_with_a_release_of_nothing() {
         given(accountOf(aUser(), aRefusal()))
-                .when(CANCELLED, START)
-                .becomes(accountOf(aUser(), aReleaseAfterARefusal()))
-                .says(aReleaseAfterARefusal());
+                .at(START)
+                .when(CANCELLED)
+                .expectState(accountOf(aUser(), aReleaseAfterARefusal()))
+                .expectPublished(eventOf(aReleaseAfterARefusal()));
     }
 
     @Test
     void so_it_is_for_an_unknown_user() {
-        givenNobody()
-                .when(CANCELLED, START)
-                .becomes(accountOfNobody(anOrderCancelledBeforeItWasPlaced()))
-                .says(anOrderCancelledBeforeItWasPlaced());
+        givenNoAccount()
+                .at(START)
+                .when(CANCELLED)
+                .expectState(accountOfNobody(anOrderCancelledBeforeItWasPlaced()))
+                .expectPublished(eventOf(anOrderCancelledBeforeItWasPlaced()));
     }
 
     @Test
@@ -140,8 +148,8 @@ class CreditDeciderTest {
                 List.of(aReleasedReservation(), aReleaseAfterARefusal(), anOrderCancelledBeforeItWasPlaced())) {
             given(accountOf(aUser(), release))
                     .when(CANCELLED)
-                    .becomes(accountOf(aUser(), release))
-                    .says(release);
+                    .expectState(accountOf(aUser(), release))
+                    .expectPublished(eventOf(release));
         }
     }
 
@@ -149,8 +157,8 @@ class CreditDeciderTest {
     void a_released_order_placed_again_reserves_nothing_and_is_told_of_the_release_again() {
         given(accountOf(aUser(), aReleasedReservation()))
                 .when(PLACED)
-                .becomes(accountOf(aUser(), aReleasedReservation()))
-                .says(aReleasedReservation());
+                .expectState(accountOf(aUser(), aReleasedReservation()))
+                .expectPublished(eventOf(aReleasedReservation()));
     }
 
     @Test
@@ -159,26 +167,29 @@ class CreditDeciderTest {
                 new Account(SOMEBODY_ELSE, null, anAccountWithAReservation().reservations());
         given(mistaken)
                 .when(new OrderCancelled(ORDER, SOMEBODY_ELSE, TOTAL))
-                .isImpossible("order " + ORDER + " belongs to user " + USER);
+                .expectContradictionContaining("order " + ORDER + " belongs to user " + USER);
     }
 
     @Test
     void an_order_that_now_names_another_amount_or_currency_is_impossible() {
         given(anAccountWithAReservation())
                 .when(new OrderCancelled(ORDER, USER, euros("0.01")))
-                .isImpossible("'order cancelled' for order %s cannot be: it names EUR 0.01".formatted(ORDER));
-        given(anAccountWithAReservation()).when(placed(euros("99.00"))).isImpossible("it names EUR 99.00");
+                .expectContradictionContaining(
+                        "'order cancelled' for order %s cannot be: it names EUR 0.01".formatted(ORDER));
+        given(anAccountWithAReservation())
+                .when(placed(euros("99.00")))
+                .expectContradictionContaining("it names EUR 99.00");
         given(accountOf(aUser(), aReleasedReservation()))
                 .when(placed(euros("99.00")))
-                .isImpossible("it names EUR 99.00");
+                .expectContradictionContaining("it names EUR 99.00");
         given(accountOf(aUser(), anOrderCancelledBeforeItWasPlaced()))
                 .when(placed(Money.parse("USD 42.50")))
-                .isImpossible("it names USD 42.50");
+                .expectContradictionContaining("it names USD 42.50");
     }
 
     @Test
     void a_reservation_of_somebody_who_never_registered_is_impossible() {
-        given(accountOfNobody(aReservation())).when(CANCELLED).isImpossible("who has not registered");
+        given(accountOfNobody(aReservation())).when(CANCELLED).expectContradictionContaining("who has not registered");
     }
 
     @Test
@@ -190,5 +201,12 @@ class CreditDeciderTest {
     @Test
     void personal_data_stays_out_of_texts() {
         assertThat(accountOf(aUser()) + " " + REGISTER).doesNotContain("Ada", "ada@");
+    }
+
+    private static Said eventOf(Reservation reservation) {
+        return new Said(
+                reservation.event(),
+                reservation.answer().sequence(),
+                reservation.answer().at());
     }
 }
