@@ -19,6 +19,7 @@
         <test.threads>6</test.threads>
         <!-- Of its unit tests: the simulated world works for long, though not long enough for deep inlining. -->
         <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
+        <points-service.sources>${project.basedir}/../released/points-service/src/main</points-service.sources>
     </properties>
 
     <dependencies>
@@ -120,14 +121,29 @@
     </dependencies>
 
     <build>
+        <testResources>
+            <testResource>
+                <directory>src/test/resources</directory>
+            </testResource>
+            <testResource>
+                <directory>${points-service.sources}/resources</directory>
+                <includes>
+                    <include>db/**</include>
+                </includes>
+            </testResource>
+        </testResources>
         <plugins>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The manual's fifth service is run by a test. -->
+                        <!-- PointsIT runs the released points service, whose own module is built only with -Pexamples. -->
                         <id>default-testCompile</id>
                         <configuration>
+                            <compileSourceRoots>
+                                <root>${project.build.testSourceDirectory}</root>
+                                <root>${points-service.sources}/java</root>
+                            </compileSourceRoots>
                             <annotationProcessorPaths>
                                 <path>
                                     <groupId>io.micronaut</groupId>

@@ -15,6 +15,7 @@ import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
 
 /** Puts the service on the runtime. */
+// manual:begin
 @Factory
 final class UserMessaging {
 
@@ -31,3 +32,4 @@ final class UserMessaging {
         return ContractModule.forHttp();
     }
 }
+// manual:end

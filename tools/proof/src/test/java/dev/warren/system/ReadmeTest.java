@@ -16,7 +16,7 @@ class ReadmeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "docs/new-service.md, tools/proof/src/test/java/dev/warren/examples/points/PointsService.java",
+        "docs/new-service.md, user-service/src/main/java/dev/warren/users/UserMessaging.java",
         "docs/library.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
         "docs/requests.md, library/extras/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/sagas.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The fifth service of the manual, added to a system that has been running for a while. */
+/** The points service from {@code tools/released}, added to a system that has been running for a while. */
 @ExtendWith(SharedRig.class)
 class PointsIT {
 

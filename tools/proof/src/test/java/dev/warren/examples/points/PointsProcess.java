@@ -1,5 +1,6 @@
 package dev.warren.examples.points;
 
+import com.acme.points.PointsService;
 import dev.warren.local.Await;
 import dev.warren.local.Jvm;
 import dev.warren.local.Ports;
@@ -8,7 +9,6 @@ import dev.warren.messaging.Participant;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Guest;
 import dev.warren.system.rig.Rig;
-import io.micronaut.runtime.Micronaut;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -31,15 +31,11 @@ final class PointsProcess implements AutoCloseable {
     private final int port = Ports.anyFree();
     private final Process process;
 
-    public static void main(String[] arguments) {
-        Micronaut.run(PointsService.class, arguments);
-    }
-
     PointsProcess(Rig rig) throws IOException {
         this.rig = rig;
         guest = Guest.on(rig, POINTS);
         Path log = Files.createDirectories(Path.of("target", "points")).resolve("points-service.log");
-        var builder = new ProcessBuilder(Jvm.brief("-Xmx128m", "-cp", classPath(), PointsProcess.class.getName()))
+        var builder = new ProcessBuilder(Jvm.brief("-Xmx128m", "-cp", classPath(), PointsService.class.getName()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putAll(settings());

@@ -1,2 +1,2 @@
-/** The manual's example of a further service. */
+/** Tests a service that joins a running system, using the points service from {@code tools/released}. */
 package dev.warren.examples.points;
