@@ -254,7 +254,7 @@ public final class WarrenBuilder {
      * com.github.victools:jsonschema-generator} among the dependencies, if only of a test that writes the document down.
      */
     public String asyncApi() {
-        return AsyncApi.of(participant(), service.events().types(), service.json)
+        return ServiceEvents.asyncApi(participant(), service.events().types(), service.json)
                 .toPrettyString();
     }
 

@@ -34,7 +34,7 @@ public final class DocumentsCommand implements Callable<Integer> {
 
     static void write(Path project) throws IOException {
         Files.writeString(project.resolve(OPENAPI), OpenApi.text());
-        Files.writeString(project.resolve(ASYNCAPI), AsyncApi.text());
+        Files.writeString(project.resolve(ASYNCAPI), ShopMessages.asyncApi());
         ProtoFiles.write(project.resolve(ASYNCAPI).resolveSibling("schemas"));
         Files.writeString(project.resolve(CONFIGURATION), Configuration.text());
         Files.writeString(project.resolve(HINTS), Configuration.hints());

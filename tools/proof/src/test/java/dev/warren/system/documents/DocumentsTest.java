@@ -20,7 +20,7 @@ class DocumentsTest {
 
     @Test
     void the_asyncapi_document_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.ASYNCAPI, AsyncApi.text());
+        assertUpToDate(DocumentsCommand.ASYNCAPI, ShopMessages.asyncApi());
     }
 
     @Test
