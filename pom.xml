@@ -478,6 +478,12 @@
                     <version>3.5.4</version>
                     <configuration>
                         <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC ${test.compiler} -XX:+EnableDynamicAgentLoading</argLine>
+                        <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
+                        <systemPropertyVariables>
+                            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.AwaitilityDefaults</junit.jupiter.extensions.autodetection.include>
+                            <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
+                        </systemPropertyVariables>
                         <properties>
                             <configurationParameters>
                                 junit.jupiter.execution.parallel.enabled = true
@@ -499,6 +505,12 @@
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
                         <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</argLine>
+                        <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
+                        <systemPropertyVariables>
+                            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.AwaitilityDefaults</junit.jupiter.extensions.autodetection.include>
+                            <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
+                        </systemPropertyVariables>
                         <properties>
                             <!-- Integration tests mostly wait: classes share the time, the tests of a class take turns. Long ones come first, by @Order. -->
                             <configurationParameters>

@@ -7,6 +7,12 @@ import java.util.function.LongUnaryOperator;
 
 /** Waits for a condition, never for time alone. */
 public final class Await {
+    /**
+     * The limit for a test that waits for something that must happen: two minutes. It only ends a test that would otherwise hang, so it is far
+     * longer than a slow machine needs.
+     */
+    public static final Duration LIMIT = Duration.ofMinutes(2);
+
     private static final long SHORTEST_PAUSE = Duration.ofMillis(20).toNanos();
     private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
 

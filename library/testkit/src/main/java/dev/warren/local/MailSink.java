@@ -28,7 +28,7 @@ public final class MailSink implements AutoCloseable {
     /** How many mails are kept unless said otherwise; {@link #total()} counts the forgotten ones too. */
     public static final int CAPACITY = 10_000;
 
-    private static final long START_MILLIS = 5_000;
+    private static final long START_MILLIS = Await.LIMIT.toMillis();
     /** RFC 5321 asks servers to wait five minutes for the next command. */
     private static final int IDLE_MILLIS = 300_000;
 

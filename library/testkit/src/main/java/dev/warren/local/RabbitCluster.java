@@ -20,7 +20,7 @@ import java.util.stream.StreamSupport;
  */
 public final class RabbitCluster {
     private static final int SIZE = 3;
-    private static final Duration JOINED = Duration.ofSeconds(30);
+    private static final Duration JOINED = Await.LIMIT;
     private static final Path COOKIE = Path.of(".erlang.cookie");
 
     private final RabbitNode first;

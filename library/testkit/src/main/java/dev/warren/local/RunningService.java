@@ -4,7 +4,6 @@ import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.web.router.Router;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +21,6 @@ public final class RunningService implements AutoCloseable {
             "edge.security.secret", TestTokens.SECRET,
             "edge.rate-limit.per-second", "10",
             "edge.proxies.trusted", "127.0.0.1");
-
-    private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private final EmbeddedServer server;
     private final TestClient client;
@@ -43,9 +40,10 @@ public final class RunningService implements AutoCloseable {
         var all = new HashMap<String, Object>(properties);
         all.putAll(more);
         var service = new RunningService(all);
-        if (!Await.until(LIMIT, service::isReady)) {
+        if (!Await.until(Await.LIMIT, service::isReady)) {
             service.close();
-            throw new AssertionError("the service is not ready after " + LIMIT.toSeconds() + " s: its log says why");
+            throw new AssertionError(
+                    "the service is not ready after " + Await.LIMIT.toSeconds() + " s: its log says why");
         }
         return service;
     }

@@ -16,7 +16,6 @@ import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +24,9 @@ import java.util.concurrent.Flow;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a service over HTTP, as its callers do. Each call blocks until the answer is there, 20 seconds at most. Thread-safe. For tests. */
+/** Asks a service over HTTP, as its callers do. Each call blocks until the answer is there, two minutes at most. Thread-safe. For tests. */
 public final class TestClient {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** What no caller is to learn of our inside. */
@@ -144,7 +142,7 @@ public final class TestClient {
     }
 
     private HttpRequest.Builder request(String path, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create(service + path)).timeout(TIMEOUT);
+        var request = HttpRequest.newBuilder(URI.create(service + path)).timeout(Await.LIMIT);
         return headers.length == 0 ? request : request.headers(headers);
     }
 

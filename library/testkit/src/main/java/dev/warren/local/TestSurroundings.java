@@ -23,8 +23,6 @@ import java.util.function.UnaryOperator;
  */
 public class TestSurroundings implements AutoCloseable {
 
-    private static final long CONFIRMED_WITHIN_MILLIS = 20_000;
-
     private final TestVhost vhost = TestBroker.freshVhost();
     private final TestDatabase database = TestDatabase.fresh();
     private final Connection connection;
@@ -79,7 +77,7 @@ public class TestSurroundings implements AutoCloseable {
         try (var once = connection.createChannel()) {
             once.confirmSelect();
             once.basicPublish(exchange, properties.getType(), properties, body);
-            once.waitForConfirmsOrDie(CONFIRMED_WITHIN_MILLIS);
+            once.waitForConfirmsOrDie(Await.LIMIT.toMillis());
         } catch (IOException | InterruptedException | TimeoutException e) {
             throw new AssertionError("the broker did not take " + properties.getType(), e);
         }

@@ -1,0 +1,29 @@
+package dev.warren.local;
+
+import java.time.Duration;
+import org.junit.jupiter.api.extension.Extension;
+
+/**
+ * Raises Awaitility's default timeout from ten seconds to {@link Await#LIMIT} in Warren's own build. Not API: the class is public only so that
+ * JUnit's extension auto-detection can load it. It does nothing unless the system property {@code warren.test.awaitility-defaults} is {@code true}.
+ */
+public final class AwaitilityDefaults implements Extension {
+
+    /** Sets the timeout here and not in a callback, because field initializers of a test class may run before any callback. */
+    public AwaitilityDefaults() throws ReflectiveOperationException {
+        if (Boolean.getBoolean("warren.test.awaitility-defaults")) {
+            setDefaultTimeout();
+        }
+    }
+
+    /** Uses reflection so that the test kit does not depend on Awaitility. */
+    private static void setDefaultTimeout() throws ReflectiveOperationException {
+        try {
+            Class.forName("org.awaitility.Awaitility")
+                    .getMethod("setDefaultTimeout", Duration.class)
+                    .invoke(null, Await.LIMIT);
+        } catch (ClassNotFoundException e) {
+            // The tests of this module do not use Awaitility.
+        }
+    }
+}
