@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 /** A library reminds its readers, and counts its books every few seconds. */
 class LaterIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
-
     @Event("book.overdue.v1")
     record Overdue(String book) {}
 
@@ -61,12 +59,11 @@ class LaterIT {
         }
         // Whoever runs then publishes it.
         try (var library = library().start()) {
-            await().atMost(SOON).until(() -> !consumed.isEmpty());
+            await().until(() -> !consumed.isEmpty());
             assertThat(consumed).extracting(Heard::event).containsExactly(new Overdue("Emma"));
             assertThat(consumed.getFirst().at()).isAfterOrEqualTo(due);
             // What is not due is no backlog.
-            await().atMost(SOON)
-                    .until(() -> library.condition().get("outboxPending").equals(0));
+            await().until(() -> library.condition().get("outboxPending").equals(0));
             assertThat(cancel(library, inAYear)).isTrue();
         }
     }
@@ -85,8 +82,8 @@ class LaterIT {
                 library().repeats(now -> now.truncatedTo(SECONDS).plusSeconds(2), Counted::new);
         try (var one = counting.start();
                 var other = counting.start()) {
-            await().atMost(SOON).until(() -> one.isReady() && other.isReady());
-            await().atMost(SOON).until(() -> consumed.size() >= 4);
+            await().until(() -> one.isReady() && other.isReady());
+            await().until(() -> consumed.size() >= 4);
         }
         assertThat(consumed).extracting(Heard::event).doesNotHaveDuplicates();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenIT.OrderPlaced;
+import dev.warren.local.Await;
 import dev.warren.local.OnRealParts;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -44,7 +45,8 @@ class MovingInIT {
                     return order;
                 });
 
-                assertThat(consumed.get(30, TimeUnit.SECONDS)).isEqualTo(order);
+                assertThat(consumed.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                        .isEqualTo(order);
             }
             assertThat(count(old, "outbox")).as("left to the older release").isEqualTo(1);
             assertThat(count(old, "orders")).isEqualTo(1);

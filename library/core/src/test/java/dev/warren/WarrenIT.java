@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.Await;
 import dev.warren.local.Ports;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -186,7 +187,7 @@ class WarrenIT {
     }
 
     private static ParcelSent sent() throws InterruptedException {
-        return SENT.poll(20, TimeUnit.SECONDS);
+        return SENT.poll(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.warren.notifications;
 
-import static dev.warren.notifications.Surroundings.AT_MOST;
 import static dev.warren.notifications.Surroundings.newOrder;
 import static dev.warren.notifications.Surroundings.newUser;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +102,7 @@ class NotificationServiceIT {
         var orders = Stream.generate(Surroundings::newOrder).limit(50).toList();
         surroundings.withoutMailServer(() -> {
             orders.subList(0, 25).forEach(order -> surroundings.confirm(order, user));
-            await().atMost(AT_MOST).until(() -> !isMailServerUp());
+            await().until(() -> !isMailServerUp());
             assertThat(messaging.runtime().orElseThrow().condition().inWords())
                     .containsEntry("consuming", "paused: mail-server is down: it is only probed, and messages wait");
             orders.subList(25, 50).forEach(order -> surroundings.confirm(order, user));
@@ -154,11 +153,9 @@ class NotificationServiceIT {
     }
 
     private void awaitStatus(OrderId order, String status) {
-        await().atMost(AT_MOST)
-                .until(() -> text(
-                                "select coalesce(string_agg(status, ' '), '') from notifications where order_id = '%s'",
-                                order)
-                        .contains(status));
+        await().until(() -> text(
+                        "select coalesce(string_agg(status, ' '), '') from notifications where order_id = '%s'", order)
+                .contains(status));
     }
 
     private String text(String sql, OrderId order) {

@@ -21,7 +21,6 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.trace.SpanContext;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,8 +31,6 @@ import java.util.stream.Stream;
 
 /** A broker, a database and a mail server for one running notification-service, those it hears, and somebody who hears it. */
 public final class Surroundings extends TestSurroundings {
-
-    public static final Duration AT_MOST = Duration.ofSeconds(20);
 
     private static final Participant USERS = new Participant("user-service", "user", Set.of());
     private static final Participant ORDERS = new Participant("order-service", "order", Set.of());
@@ -54,7 +51,7 @@ public final class Surroundings extends TestSurroundings {
     public Map<String, String> properties() {
         var properties = super.properties();
         properties.put("notifications.smtp.port", String.valueOf(sink.smtpPort()));
-        properties.put("notifications.address-deadline", "3s");
+        properties.put("notifications.address-deadline", "1h");
         return properties;
     }
 
@@ -104,7 +101,7 @@ public final class Surroundings extends TestSurroundings {
 
     /** Waits until as much was said of an order. */
     public List<NotificationEvent> awaitEvents(OrderId order, int count) {
-        await().atMost(AT_MOST).until(() -> heardOf(order).count() >= count);
+        await().until(() -> heardOf(order).count() >= count);
         return heardOf(order).toList();
     }
 

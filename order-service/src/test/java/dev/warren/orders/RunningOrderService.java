@@ -17,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -29,8 +28,6 @@ import java.util.stream.Stream;
 
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
 public final class RunningOrderService extends TestSurroundings {
-
-    private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String heard = listen(OrderService.PARTICIPANT.exchange());
@@ -91,7 +88,7 @@ public final class RunningOrderService extends TestSurroundings {
     public HttpResponse<byte[]> getAs(String accept, String path) {
         try {
             var request = HttpRequest.newBuilder(uri().resolve(path)).header("Accept", accept);
-            return http.send(request.timeout(LIMIT).build(), BodyHandlers.ofByteArray());
+            return http.send(request.timeout(Await.LIMIT).build(), BodyHandlers.ofByteArray());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("no answer to " + path, e);
         }
@@ -150,7 +147,7 @@ public final class RunningOrderService extends TestSurroundings {
 
     /** The next event that the service says; waits for it. */
     public Delivery hear() {
-        if (!Await.until(LIMIT, () -> !saidSoFar().isEmpty())) {
+        if (!Await.until(Await.LIMIT, () -> !saidSoFar().isEmpty())) {
             throw new AssertionError("the service says nothing");
         }
         return said.removeFirst();

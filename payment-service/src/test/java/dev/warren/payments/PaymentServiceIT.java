@@ -10,7 +10,6 @@ import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.storage.PaymentStates;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The running service between a broker and its provider's books. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PaymentServiceIT {
-
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
 
     @AutoClose
     private final Surroundings surroundings = new Surroundings();
@@ -60,9 +57,8 @@ class PaymentServiceIT {
 
         givenACaptureAskedForAt(Fixtures.START, order);
 
-        await().atMost(AT_MOST)
-                .until(() -> "UNRESOLVED CAPTURE_UNKNOWN"
-                        .equals(text("select status || ' ' || reason from payments where order_id = '%s'", order)));
+        await().until(() -> "UNRESOLVED CAPTURE_UNKNOWN"
+                .equals(text("select status || ' ' || reason from payments where order_id = '%s'", order)));
         assertThat(ledger(order)).isNull();
         assertThat(surroundings.heardOf(order)).isEmpty();
     }
@@ -77,7 +73,7 @@ class PaymentServiceIT {
 
         surroundings.run("update simulated_provider_failures set last_at = last_at - interval '2 days'");
 
-        await().atMost(AT_MOST).until(() -> count(failures, order) == 0);
+        await().until(() -> count(failures, order) == 0);
         assertThat(ledger(order)).isEqualTo("CAPTURE 4250");
     }
 
@@ -89,9 +85,8 @@ class PaymentServiceIT {
     }
 
     private void awaitEvents(OrderId order, String... events) {
-        await().atMost(AT_MOST)
-                .untilAsserted(() -> assertThat(surroundings.heardOf(order).map(it -> it.type() + " " + it.sequence()))
-                        .containsExactlyInAnyOrder(events));
+        await().untilAsserted(() -> assertThat(surroundings.heardOf(order).map(it -> it.type() + " " + it.sequence()))
+                .containsExactlyInAnyOrder(events));
     }
 
     private String ledger(OrderId order) {

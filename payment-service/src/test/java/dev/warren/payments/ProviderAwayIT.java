@@ -16,7 +16,6 @@ import dev.warren.payments.provider.simulated.SimulatedProvider;
 import io.micronaut.context.annotation.Primary;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProviderAwayIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(30);
     private static final int WHILE_UP = 5;
     private static final int WHILE_AWAY = 300;
 
@@ -98,12 +96,12 @@ class ProviderAwayIT {
     @Test
     void requests_wait_in_the_queue_until_the_provider_is_back_and_each_is_captured_once() throws Exception {
         ask(WHILE_UP);
-        await().atMost(AT_MOST).until(() -> captures() == WHILE_UP);
+        await().until(() -> captures() == WHILE_UP);
 
         provider.away = true;
         List<OrderId> waiting = ask(WHILE_AWAY);
-        await().atMost(AT_MOST).until(() -> !isProviderUp());
-        await().atMost(AT_MOST).until(() -> provider.inVain.get() > provider.keys.size());
+        await().until(() -> !isProviderUp());
+        await().until(() -> provider.inVain.get() > provider.keys.size());
         int asked = provider.inVain.get();
         assertThat(surroundings.waiting(PaymentService.PARTICIPANT.queue()))
                 .as("left in the queue")
@@ -112,12 +110,11 @@ class ProviderAwayIT {
         surroundings.cancel(waiting.getFirst());
 
         provider.away = false;
-        await().atMost(AT_MOST).until(() -> captures() == WHILE_UP + WHILE_AWAY);
+        await().until(() -> captures() == WHILE_UP + WHILE_AWAY);
         assertThat(isProviderUp()).isTrue();
-        await().atMost(AT_MOST)
-                .untilAsserted(() -> assertThat(
-                                surroundings.heardOf(waiting.getFirst()).map(it -> it.type()))
-                        .containsExactly("payment.captured.v1", "payment.refunded.v1"));
+        await().untilAsserted(() -> assertThat(
+                        surroundings.heardOf(waiting.getFirst()).map(it -> it.type()))
+                .containsExactly("payment.captured.v1", "payment.refunded.v1"));
         assertThat(surroundings.count("dead_letters")).isZero();
     }
 

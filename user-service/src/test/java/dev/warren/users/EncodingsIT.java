@@ -54,8 +54,7 @@ class EncodingsIT {
         String queue = surroundings.listen("user.events");
         UserId user = register();
 
-        var event = await().atMost(AT_MOST)
-                .until(
+        var event = await().until(
                         () -> surroundings.take(queue).stream()
                                 .filter(it -> new String(it.getBody(), UTF_8)
                                         .contains(user.value().toString()))
@@ -91,7 +90,7 @@ class EncodingsIT {
     @Test
     void a_request_is_answered_alike_in_every_format() {
         var requests = service.bean(Messaging.class).asking(new Formats(ContractModule.forEvents()));
-        await().atMost(AT_MOST).until(requests::isOpen);
+        await().until(requests::isOpen);
         var question = new UserLookup(register());
 
         assertThat(Stream.of(Format.values())
@@ -187,8 +186,7 @@ class EncodingsIT {
     private String parked(UUID message) {
         String query = "select id from dead_letters where message_id = '%s'".formatted(message);
         return "/dead-letters/"
-                + await().atMost(AT_MOST)
-                        .until(() -> surroundings.texts(query), ids -> !ids.isEmpty())
+                + await().until(() -> surroundings.texts(query), ids -> !ids.isEmpty())
                         .getFirst();
     }
 }

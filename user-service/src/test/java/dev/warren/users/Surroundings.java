@@ -21,7 +21,6 @@ import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.trace.SpanContext;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -109,9 +108,8 @@ public final class Surroundings extends TestSurroundings {
 
     /** Waits until this was said about an order or a user, and nothing else: types with their sequences. */
     public void awaitEvents(UUID subject, String... events) {
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(
-                                heardOf(subject).stream().map(heard -> heard.type() + " " + heard.sequence()))
-                        .containsExactly(events));
+        await().untilAsserted(() -> assertThat(
+                        heardOf(subject).stream().map(heard -> heard.type() + " " + heard.sequence()))
+                .containsExactly(events));
     }
 }

@@ -16,6 +16,7 @@ import dev.warren.events.ContractModule;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
+import dev.warren.local.Await;
 import dev.warren.local.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -27,7 +28,6 @@ import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import dev.warren.users.storage.Users;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +45,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserServiceIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
-
     @AutoClose
     private final Surroundings surroundings = new Surroundings();
 
@@ -58,7 +56,7 @@ class UserServiceIT {
 
     @BeforeAll
     void awaitRequests() {
-        await().atMost(AT_MOST).until(requests::isOpen);
+        await().until(requests::isOpen);
     }
 
     @BeforeEach
@@ -78,8 +76,7 @@ class UserServiceIT {
         }
 
         for (OrderId order : orders) {
-            await().atMost(AT_MOST)
-                    .until(() -> !surroundings.heardOf(order.value()).isEmpty());
+            await().until(() -> !surroundings.heardOf(order.value()).isEmpty());
         }
         assertThat(reserved()).isEqualTo(euros("98.00"));
     }
@@ -108,8 +105,7 @@ class UserServiceIT {
 
         DeadLetters letters = messaging.deadLetters().orElseThrow();
         var onlyV1 = new Filter(Optional.empty(), Optional.of("order.placed.v1"), Optional.empty());
-        var letter = await().atMost(AT_MOST)
-                .until(() -> letters.list(onlyV1, Optional.empty(), 1), page -> !page.isEmpty())
+        var letter = await().until(() -> letters.list(onlyV1, Optional.empty(), 1), page -> !page.isEmpty())
                 .getFirst();
         assertThat(letter.reason()).contains("order.placed.v1 $.items[0].quantity");
         var body = Optional.of(good.body());
@@ -130,27 +126,27 @@ class UserServiceIT {
         surroundings.place(order, user, TOTAL);
         surroundings.cancel(order, new UserId(UUID.randomUUID()), TOTAL);
 
-        await().atMost(AT_MOST).until(() -> surroundings.count("dead_letters") == before + 1);
+        await().until(() -> surroundings.count("dead_letters") == before + 1);
         assertThat(reserved()).isEqualTo(TOTAL);
     }
 
     @Test
     void who_a_user_is_can_be_asked_within_a_deadline() throws Exception {
-        assertThat(ask(user).get(10, TimeUnit.SECONDS))
+        assertThat(ask(user).get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isEqualTo(new UserLookup.Found(
                         user, ADA.name(), ADA.email(), new UserLookup.Credit(LIMIT, NOTHING, LIMIT)));
     }
 
     @Test
     void who_asks_for_somebody_unknown_learns_that_there_is_nobody() {
-        assertThatThrownBy(() -> ask(new UserId(UUID.randomUUID())).get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> ask(new UserId(UUID.randomUUID())).get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .hasMessageContaining("NOT_FOUND");
     }
 
     private CompletableFuture<UserLookup.Found> ask(UserId id) {
         var type = Catalogue.USER_LOOKUP;
         return requests.ask(
-                new Request<>(type.name(), type.question(), type.answer()), new UserLookup(id), Duration.ofSeconds(5));
+                new Request<>(type.name(), type.question(), type.answer()), new UserLookup(id), Await.LIMIT);
     }
 
     private Money reserved() throws Exception {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +28,8 @@ class FreshVhostIT {
             assertThat(admin.bindings(vhost.name()))
                     .contains(new RabbitAdmin.BindingView("amq.topic", "orders", "queue", "order.*"));
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> admin.closeConnections(vhost.name()) == 1);
-            await().atMost(Duration.ofSeconds(10)).until(() -> !connection.isOpen());
+            await().until(() -> admin.closeConnections(vhost.name()) == 1);
+            await().until(() -> !connection.isOpen());
         }
     }
 

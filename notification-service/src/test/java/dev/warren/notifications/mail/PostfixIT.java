@@ -4,7 +4,6 @@ import static dev.warren.notifications.Fixtures.CANCELLATION;
 import static dev.warren.notifications.Fixtures.CONFIRMATION;
 import static dev.warren.notifications.Fixtures.MAIL;
 import static dev.warren.notifications.Fixtures.START;
-import static dev.warren.notifications.Surroundings.AT_MOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -84,10 +83,9 @@ class PostfixIT {
             assertThat(mailer.perform(mail)).as(server::log).isEqualTo(mail.accepted());
             mailer.stop();
         }
-        await().atMost(AT_MOST)
-                .untilAsserted(() -> assertThat(sink.newest(MailSink.CAPACITY))
-                        .filteredOn(it -> it.messageId().equals(mail.messageId()))
-                        .hasSize(2));
+        await().untilAsserted(() -> assertThat(sink.newest(MailSink.CAPACITY))
+                .filteredOn(it -> it.messageId().equals(mail.messageId()))
+                .hasSize(2));
     }
 
     @Test
@@ -118,9 +116,8 @@ class PostfixIT {
         assertThat(sendTo("full@example.org")).isEqualTo(MAIL.putOff(false));
         assertThat(sendTo("jörg@elsewhere.example")).as("with SMTPUTF8").isEqualTo(MAIL.accepted());
         assertThat(sendTo("ada@straße.example")).isEqualTo(MAIL.accepted());
-        await().atMost(AT_MOST)
-                .untilAsserted(() -> assertThat(server.log())
-                        .contains("to=<jörg@elsewhere.example>", "to=<ada@xn--strae-oqa.example>"));
+        await().untilAsserted(() ->
+                assertThat(server.log()).contains("to=<jörg@elsewhere.example>", "to=<ada@xn--strae-oqa.example>"));
     }
 
     /** To the wrong greeting, to a first visit, and to the second. */

@@ -29,7 +29,7 @@ final class PostfixServer implements AutoCloseable {
     static final String USER = "shop";
     static final String PASSWORD = "correct horse";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Await.LIMIT;
     private static final String ACCOUNT = "postfix";
 
     private final Path folder;

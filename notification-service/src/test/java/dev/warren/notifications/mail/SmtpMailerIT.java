@@ -108,13 +108,13 @@ class SmtpMailerIT {
         }
 
         server.answersKindly();
-        await().atMost(Duration.ofSeconds(30)).until(() -> impatient.perform(MAIL), MAIL.accepted()::equals);
+        await().until(() -> impatient.perform(MAIL), MAIL.accepted()::equals);
         impatient.stop();
     }
 
     @Test
     void no_mail_goes_to_this_machine_when_the_server_is_elsewhere() throws InterruptedException {
-        var elsewhere = TestMailer.sendingTo("127.0.0.2", server.port(), Tls.NONE);
+        var elsewhere = TestMailer.sendingTo("127.0.0.2", server.port(), Tls.NONE, Duration.ofSeconds(5));
 
         assertThat(elsewhere.perform(MAIL)).isEqualTo(MAIL.unknown());
         assertThat(server.connections()).isZero();

@@ -1,6 +1,7 @@
 package dev.warren.notifications.mail;
 
 import dev.warren.events.Channel;
+import dev.warren.local.Await;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.NotificationSettings;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
@@ -31,7 +32,11 @@ final class TestMailer {
     }
 
     static SmtpMailer sendingTo(String host, int port, Tls tls) {
-        return sendingTo(smtp(host, port, tls, IMPATIENCE.multipliedBy(10)));
+        return sendingTo(host, port, tls, Await.LIMIT);
+    }
+
+    static SmtpMailer sendingTo(String host, int port, Tls tls, Duration timeout) {
+        return sendingTo(smtp(host, port, tls, timeout));
     }
 
     static SmtpMailer sendingTo(SmtpSettings smtp) {
@@ -43,7 +48,7 @@ final class TestMailer {
     }
 
     static SmtpSettings patient(int port) {
-        return smtp(LOOPBACK, port, Tls.NONE, Duration.ofSeconds(30));
+        return smtp(LOOPBACK, port, Tls.NONE, Await.LIMIT);
     }
 
     /** Only for silence: on a busy machine a kind server may take as long. */

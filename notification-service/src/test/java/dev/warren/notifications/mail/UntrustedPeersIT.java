@@ -1,7 +1,6 @@
 package dev.warren.notifications.mail;
 
 import static dev.warren.notifications.Fixtures.MAIL;
-import static dev.warren.notifications.Surroundings.AT_MOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -65,7 +64,7 @@ class UntrustedPeersIT {
                                 "micronaut.server.port",
                                 "-1"))) {
             var client = new TestClient(service.getURI());
-            await().atMost(AT_MOST).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 var told = client.get("/health").json().at("/details/messaging/details");
                 assertThat(told.path("broker").asText())
                         .startsWith("UNTRUSTED: the broker at 127.0.0.1:%s shows a certificate for another name"

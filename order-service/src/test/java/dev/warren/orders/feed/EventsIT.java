@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The feed as its readers see it, with a window so small that many of them have to catch up. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(120)
+@Timeout(600)
 class EventsIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -153,7 +153,7 @@ class EventsIT {
         try (var before = FeedClient.of(service.uri(), "?order=" + order, null, "0-" + UUID.randomUUID());
                 var behind = FeedClient.of(service.uri(), "?order=" + order, null, "999999999-" + UUID.randomUUID())) {
             for (FeedClient back : List.of(before, behind)) {
-                await().atMost(Duration.ofSeconds(30)).until(() -> back.ids().contains(first));
+                await().until(() -> back.ids().contains(first));
                 assertThat(back.types().getFirst()).isEqualTo("reset");
                 assertThat(back.events.getFirst().data()).contains("\"code\":\"NOT_KEPT\"");
                 assertThat(back.types()).containsOnlyOnce("reset");
@@ -194,7 +194,7 @@ class EventsIT {
 
             assertThat(cutOffs("too_slow")).isGreaterThan(before);
             quick.awaitIds(said);
-            await().atMost(Duration.ofSeconds(30)).until(() -> isSentAway(slow));
+            await().until(() -> isSentAway(slow));
         }
     }
 

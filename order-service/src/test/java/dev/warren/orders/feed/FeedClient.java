@@ -7,7 +7,6 @@ import dev.warren.local.EventSource;
 import dev.warren.local.EventSource.Event;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -87,8 +86,7 @@ public final class FeedClient implements EventSource.Listener, AutoCloseable {
     }
 
     void awaitIds(List<String> expected) {
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(ids()).containsExactlyElementsOf(expected));
+        await().untilAsserted(() -> assertThat(ids()).containsExactlyElementsOf(expected));
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.RunningOrderService;
 import dev.warren.orders.feed.FeedClient;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.UUID;
@@ -120,8 +119,7 @@ class AccessIT {
     void a_feed_ends_with_the_token_and_does_not_begin_again_without_another() throws Exception {
         String eve = UUID.randomUUID().toString();
         try (var feed = FeedClient.of(service.uri(), "", TestTokens.customerFor(3, eve), null)) {
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> feed.source().ended().isCompletedExceptionally());
+            await().until(() -> feed.source().ended().isCompletedExceptionally());
             assertThat(feed.types()).containsExactly("closing");
             assertThat(feed.text()).contains("TOKEN_EXPIRED");
         }

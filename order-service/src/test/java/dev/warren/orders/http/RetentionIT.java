@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.orders.RunningOrderService;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -13,8 +12,6 @@ import org.junit.jupiter.api.TestInstance;
 /** What goes when it is old. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RetentionIT {
-
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
 
     @AutoClose
     private final RunningOrderService service = RunningOrderService.start(Map.of("messaging.retention.interval", "1s"));
@@ -25,7 +22,7 @@ class RetentionIT {
         service.run("update orders set placed_at = placed_at - interval '31 days'");
         var young = place("young");
 
-        await().atMost(AT_MOST).until(() -> service.count("orders where idempotency_key = 'old'") == 0);
+        await().until(() -> service.count("orders where idempotency_key = 'old'") == 0);
 
         assertThat(place("young")).isEqualTo(young);
         assertThat(place("old")).isNotEqualTo(old);
@@ -38,7 +35,7 @@ class RetentionIT {
         service.run("update order_events set handled_at = handled_at - interval '91 days'");
         service.cancel(order);
 
-        await().atMost(AT_MOST).until(() -> service.count("order_events where type like 'order.placed.%'") == 0);
+        await().until(() -> service.count("order_events where type like 'order.placed.%'") == 0);
 
         assertThat(service.get("/orders/" + order + "/events").json().findValuesAsText("type"))
                 .containsExactly("order.cancelled.v1");

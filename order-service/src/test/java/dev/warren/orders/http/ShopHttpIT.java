@@ -9,7 +9,6 @@ import dev.warren.local.TestClient;
 import dev.warren.orders.RunningOrderService;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -156,11 +155,8 @@ class ShopHttpIT {
         String id = order("TEA", "5.00", "EUR").id();
         service.cancel(id).json(202);
 
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(
-                        () -> assertThat(service.get("/orders/waiting").text())
-                                .contains(
-                                        "\"cause\":\"RELEASE\",\"orders\":1,\"waitsFor\":\"user-service, which does not run\""));
+        await().untilAsserted(() -> assertThat(service.get("/orders/waiting").text())
+                .contains("\"cause\":\"RELEASE\",\"orders\":1,\"waitsFor\":\"user-service, which does not run\""));
         assertThat(listed("waiting=RELEASE")).containsExactly(id);
         assertThat(service.post("/orders/waiting/resend?cause=RELEASE", "").json(200))
                 .hasToString("{\"orders\":1,\"more\":false}");

@@ -10,7 +10,6 @@ import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.RunningService;
 import dev.warren.payments.Surroundings;
 import dev.warren.payments.storage.Payments;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -20,8 +19,6 @@ import org.junit.jupiter.api.TestInstance;
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AccessIT {
-
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
 
     @AutoClose
     private final Surroundings surroundings = new Surroundings();
@@ -53,7 +50,7 @@ class AccessIT {
 
     private String paymentOf(OrderId order, UserId user) throws Exception {
         surroundings.requestPayment(order, user, "pm_card_visa");
-        await().atMost(AT_MOST).until(() -> surroundings.heardOf(order).count() == 1);
+        await().until(() -> surroundings.heardOf(order).count() == 1);
         return service.bean(Payments.class)
                 .ofOrder(order.value(), Optional.empty())
                 .orElseThrow()

@@ -18,7 +18,6 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.storage.PaymentStates;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -34,8 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PaymentsHttpIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
-
     @AutoClose
     private final Surroundings surroundings = new Surroundings();
 
@@ -49,7 +46,7 @@ class PaymentsHttpIT {
             OrderId order = Surroundings.newOrder();
             orders.add(order);
             surroundings.requestPayment(order, method);
-            await().atMost(AT_MOST).until(() -> surroundings.heardOf(order).count() == 1);
+            await().until(() -> surroundings.heardOf(order).count() == 1);
         }
     }
 
@@ -133,7 +130,7 @@ class PaymentsHttpIT {
 
         assertThat(retry(payment.get("id").asText()).status()).isEqualTo(202);
 
-        await().atMost(AT_MOST).until(() -> surroundings.heardOf(order).count() == 1);
+        await().until(() -> surroundings.heardOf(order).count() == 1);
         assertThat(paymentOf(order).get("status").asText()).isEqualTo("CAPTURED");
     }
 

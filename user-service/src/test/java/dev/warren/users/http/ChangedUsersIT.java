@@ -12,7 +12,6 @@ import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.users.Fixtures;
 import dev.warren.users.Surroundings;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangedUsersIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
     private static final String ADA = """
             {"name":"Ada Lovelace","email":"ada@example.org","creditLimit":{"amount":"100","currency":"EUR"}}""";
 
@@ -71,7 +69,7 @@ class ChangedUsersIT {
         UserId ada = register();
         OrderId order = Surroundings.newOrder();
         surroundings.place(order, ada, Fixtures.TOTAL);
-        await().atMost(AT_MOST).until(() -> surroundings.heardOf(order.value()).size() == 1);
+        await().until(() -> surroundings.heardOf(order.value()).size() == 1);
 
         var lowered =
                 client.send("PUT", "/users/" + ada + "/credit-limit", "{\"amount\":\"10.00\",\"currency\":\"EUR\"}");

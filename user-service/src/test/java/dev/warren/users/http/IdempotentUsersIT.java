@@ -7,7 +7,6 @@ import dev.warren.local.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.Together;
 import dev.warren.users.Surroundings;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IdempotentUsersIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
     private static final String ADA = """
             {"name":"Ada Lovelace","email":"ada@example.org","creditLimit":{"amount":"100","currency":"EUR"}}""";
 
@@ -92,7 +90,7 @@ class IdempotentUsersIT {
         assertThat(answers.stream().map(Answer::id).distinct()).hasSize(1);
         assertThat(surroundings.count("accounts")).isEqualTo(users + 1);
         var user = UUID.fromString(answers.getFirst().id());
-        await().atMost(AT_MOST).until(() -> surroundings.heardOf(user).size() == 2);
+        await().until(() -> surroundings.heardOf(user).size() == 2);
     }
 
     @Test
@@ -128,8 +126,7 @@ class IdempotentUsersIT {
                 "update registrations set registered_at = registered_at - interval '31 days' where user_id = '%s'"
                         .formatted(first.id()));
 
-        await().atMost(AT_MOST)
-                .until(() -> surroundings.count("registrations where user_id = '%s'".formatted(first.id())) == 0);
+        await().until(() -> surroundings.count("registrations where user_id = '%s'".formatted(first.id())) == 0);
 
         assertThat(post(ADA, key).id()).isNotEqualTo(first.id());
         assertThat(surroundings.count("accounts where user_id = '%s'".formatted(first.id())))

@@ -17,7 +17,6 @@ import dev.warren.messaging.events.Heard;
 import dev.warren.users.Fixtures;
 import dev.warren.users.Surroundings;
 import dev.warren.users.storage.Users;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UsersHttpIT {
 
-    private static final Duration AT_MOST = Duration.ofSeconds(20);
     private static final String ADA = """
             {"name":"Ada Lovelace","email":"ada@example.org","creditLimit":{"amount":"100","currency":"EUR"}}""";
 
@@ -67,7 +65,7 @@ class UsersHttpIT {
     void whoever_registers_is_told_of_on_the_broker() throws Exception {
         var user = UserId.parse(post(ADA).id());
 
-        await().atMost(AT_MOST).until(() -> surroundings.heardOf(user.value()).size() == 2);
+        await().until(() -> surroundings.heardOf(user.value()).size() == 2);
         assertThat(surroundings.heardOf(user.value()).stream().map(Heard::event))
                 .containsExactly(
                         new UserRegistered(user, "Ada Lovelace", "ada@example.org"),

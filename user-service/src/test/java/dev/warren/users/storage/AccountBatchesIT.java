@@ -22,6 +22,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.local.Await;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
@@ -111,7 +112,8 @@ class AccountBatchesIT {
 
             states.save(connection, List.of(new Change<>(before, after)));
             connection.commit();
-            assertThat(loading.get(5, TimeUnit.SECONDS)).isEqualTo(Map.of(USER, after, SOMEBODY_ELSE, later));
+            assertThat(loading.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo(Map.of(USER, after, SOMEBODY_ELSE, later));
             assertThat(isFree(witness, "accounts", "user_id", SOMEBODY_ELSE.value()))
                     .isFalse();
             assertThat(isFree(witness, "reservations", "order_id", ORDER.value()))
@@ -137,7 +139,7 @@ class AccountBatchesIT {
 
             states.save(connection, List.of(new Change<>(before, after)));
             connection.commit();
-            assertThat(loading.get(5, TimeUnit.SECONDS)).isEqualTo(Map.of(USER, after));
+            assertThat(loading.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Map.of(USER, after));
             waiting.rollback();
         }
     }

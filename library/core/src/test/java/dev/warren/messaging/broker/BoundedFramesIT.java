@@ -10,6 +10,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
+import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import java.io.IOException;
@@ -68,13 +69,13 @@ class BoundedFramesIT {
     }
 
     private void consume() throws Exception {
-        publisher.waitForConfirmsOrDie(10_000);
+        publisher.waitForConfirmsOrDie(Await.LIMIT.toMillis());
         consumer.basicQos(PREFETCH);
         consumer.basicConsume("work", false, (tag, delivery) -> delivered.add(delivery), tag -> {});
     }
 
     private Delivery next() throws InterruptedException {
-        Delivery next = delivered.poll(10, TimeUnit.SECONDS);
+        Delivery next = delivered.poll(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).as("the next delivery").isNotNull();
         return next;
     }

@@ -7,6 +7,7 @@ import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownListener;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.local.Await;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.UnknownHostException;
@@ -100,7 +101,7 @@ class LinkTest {
             }
         });
         link.close();
-        assertThat(over.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(over.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         waiting.join();
     }
 

@@ -3,6 +3,7 @@ package dev.warren.messaging.effects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
@@ -84,7 +85,7 @@ class EffectRunnerTest {
     @AfterEach
     void close() throws InterruptedException {
         mayEnd.release(1000);
-        runner.close(Duration.ofSeconds(5));
+        runner.close(Await.LIMIT);
     }
 
     @Test
@@ -243,7 +244,7 @@ class EffectRunnerTest {
         start("waits");
         await().until(() -> performed.size() == 2);
         var releasing = Thread.ofVirtual().start(() -> mayEnd.release(10));
-        runner.close(Duration.ofSeconds(5));
+        runner.close(Await.LIMIT);
         releasing.join();
         assertThat(results).contains("a done", "b done");
         start("late");

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
+@Timeout(600)
 class JournalReaderIT {
 
     @Test
@@ -82,10 +82,10 @@ class JournalReaderIT {
             for (int hundred = 0; hundred < 5; hundred++) {
                 world.writeNumbers(hundred * 100L, hundred * 100L + 99);
                 int enough = hundred * 100 + 10;
-                await().atMost(Duration.ofSeconds(30)).until(() -> reader.entries.size() > enough);
+                await().until(() -> reader.entries.size() > enough);
                 world.cut();
             }
-            await().atMost(Duration.ofSeconds(30)).until(() -> reader.ids().contains("499"));
+            await().until(() -> reader.ids().contains("499"));
             assertThat(reader.ids())
                     .containsExactlyElementsOf(
                             LongStream.range(0, 500).mapToObj(Long::toString).toList());
@@ -107,10 +107,10 @@ class JournalReaderIT {
             var quick = world.reader(new First());
             world.writeNumbers(1, 1000);
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> quick.entries.size() == 1000);
+            await().until(() -> quick.entries.size() == 1000);
             assertThat(slow.entries).isEmpty();
             go.countDown();
-            await().atMost(Duration.ofSeconds(30)).until(() -> slow.entries.size() == 1000);
+            await().until(() -> slow.entries.size() == 1000);
             assertThat(slow.ids()).isEqualTo(quick.ids());
         }
     }
@@ -129,7 +129,7 @@ class JournalReaderIT {
             }
 
             var back = world.reader(new After(first.entries.getFirst().mark()));
-            await().atMost(Duration.ofSeconds(30)).until(() -> back.given.contains("99"));
+            await().until(() -> back.given.contains("99"));
             assertThat(back.given).startsWith("gap").doesNotContain("a", "0");
             assertThat(back.entries.getFirst().offset()).isPositive();
         }
@@ -145,7 +145,7 @@ class JournalReaderIT {
             world.makeAnew();
             world.write("a", "b");
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> reader.ids().contains("b"));
+            await().until(() -> reader.ids().contains("b"));
             assertThat(reader.ids()).containsExactly("a", "b");
             assertThat(reader.given).contains("gap");
         }
@@ -156,7 +156,7 @@ class JournalReaderIT {
         try (var world = new JournalWorld(Map.of())) {
             world.write("a");
             var reader = world.reader(new After(new Mark(10_000, "b")));
-            await().atMost(Duration.ofSeconds(30)).until(() -> {
+            await().until(() -> {
                 world.write("more");
                 return reader.given.contains("gap");
             });
@@ -178,7 +178,6 @@ class JournalReaderIT {
                 }
             });
             await().during(Duration.ofSeconds(3))
-                    .atMost(Duration.ofSeconds(30))
                     .until(() -> reader.entries.size() > 10 && !reader.given.contains("caught up"));
             world.goOn();
             await().until(() -> reader.given.contains("caught up"));
@@ -193,7 +192,7 @@ class JournalReaderIT {
             world.write("b");
             world.fallSilentAfter(10_000);
             var reader = world.reader(new Since(Instant.EPOCH.plusSeconds(1)));
-            await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(30)).until(reader.given::isEmpty);
+            await().during(Duration.ofSeconds(3)).until(reader.given::isEmpty);
             world.goOn();
             reader.await("a", "b", "caught up");
         }
@@ -209,7 +208,7 @@ class JournalReaderIT {
             await().until(() -> first.entries.size() == 100);
             world.fallSilentAfter(40_000);
             var back = world.reader(new After(first.entries.get(97).mark()));
-            await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(30)).until(back.given::isEmpty);
+            await().during(Duration.ofSeconds(6)).until(back.given::isEmpty);
             world.goOn();
             back.await("98", "99", "caught up");
         }

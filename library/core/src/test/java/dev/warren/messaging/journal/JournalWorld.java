@@ -4,13 +4,13 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ final class JournalWorld implements AutoCloseable {
                         .build();
                 channel.basicPublish("", Definitions.JOURNAL, properties, body);
             }
-            channel.waitForConfirmsOrDie(10_000);
+            channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
         } catch (IOException | InterruptedException | TimeoutException e) {
             throw new AssertionError(e);
         }
@@ -141,7 +141,6 @@ final class JournalWorld implements AutoCloseable {
         void await(Object... expected) {
             var texts = java.util.Arrays.stream(expected).map(Object::toString).toList();
             org.awaitility.Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
                     .untilAsserted(() ->
                             org.assertj.core.api.Assertions.assertThat(given).containsExactlyElementsOf(texts));
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.local.Await;
 import dev.warren.messaging.requests.RequestsWorld.Adder;
 import dev.warren.messaging.requests.Sum.Total;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class MalformedRequestsIT {
                 .correlationId("1")
                 .replyTo(MY_REPLIES)
                 .contentType("application/json")
-                .headers(Map.of("time-allowed-ms", "5000"));
+                .headers(Map.of("time-allowed-ms", String.valueOf(Await.LIMIT.toMillis())));
         world.wire.basicPublish("requests", "adder.sum.v1", spoiled.apply(good).build(), body.getBytes());
     }
 
@@ -94,7 +95,10 @@ class MalformedRequestsIT {
         assertRefused("UNSUPPORTED_CONTENT_TYPE", "application/cbor");
         send(GOOD, it -> it.contentType("application/cbor"));
         assertRefused("BAD_REQUEST", "the body");
-        send(GOOD, it -> it.headers(Map.of("time-allowed-ms", "5000", "accept", "image/png")));
+        send(
+                GOOD,
+                it -> it.headers(
+                        Map.of("time-allowed-ms", String.valueOf(Await.LIMIT.toMillis()), "accept", "image/png")));
         assertRefused("UNSUPPORTED_CONTENT_TYPE", "application/cbor");
     }
 
@@ -125,7 +129,7 @@ class MalformedRequestsIT {
     private static void assertUnreadable(String body, UnaryOperator<BasicProperties.Builder> reply, String why)
             throws Exception {
         var asker = world.asker(1);
-        CompletableFuture<Total> answer = asker.requests().ask(Sum.REQUEST, new Sum(1, 1), Duration.ofMinutes(1));
+        CompletableFuture<Total> answer = asker.requests().ask(Sum.REQUEST, new Sum(1, 1), Duration.ofHours(1));
         var asked = take(QUEUE).getProps();
         var strangers = new BasicProperties.Builder().correlationId("nobody's").build();
         world.wire.basicPublish("replies", asked.getReplyTo(), strangers, new byte[0]);
@@ -133,7 +137,7 @@ class MalformedRequestsIT {
         var spoiled = reply.apply(new BasicProperties.Builder().correlationId(asked.getCorrelationId()))
                 .build();
         world.wire.basicPublish("replies", asked.getReplyTo(), spoiled, body.getBytes());
-        assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> answer.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .hasMessageContaining("UNREADABLE_ANSWER")
                 .hasMessageContaining(why);
         assertThat(asker.requests().late()).isEqualTo(2);

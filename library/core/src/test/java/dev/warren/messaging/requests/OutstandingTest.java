@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.local.Await;
 import dev.warren.messaging.broker.Delivery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ class OutstandingTest {
         var here = await("1", LINE);
         var elsewhere = await("2", new Object());
         outstanding.failAll(LINE, "the cable is cut");
-        assertThatThrownBy(() -> here.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> here.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RequestException.class)
                 .hasMessage("BROKER_AWAY: the cable is cut");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.local.Await;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.inbox.Inbox;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -147,7 +148,7 @@ class RetentionIT {
                 var other = cleaner(List.of(INBOX), 500)) {
             one.start(() -> true);
             other.start(() -> true);
-            await().atMost(Duration.ofSeconds(60)).until(() -> tables.count("inbox") == 0);
+            await().until(() -> tables.count("inbox") == 0);
         }
         assertThat(cleaned("inbox")).as("each row counted once").isEqualTo(50_000);
     }
@@ -158,10 +159,10 @@ class RetentionIT {
         var missing = AgedRows.deleted("papers", "at", MONTH);
         try (var cleaner = cleaner(List.of(missing, INBOX), 100)) {
             cleaner.start(() -> true);
-            await().atMost(Duration.ofSeconds(20)).until(() -> cleaned("inbox") == 3);
+            await().until(() -> cleaned("inbox") == 3);
 
             tables.define("create table papers as select timestamptz '2020-01-01' as at");
-            await().atMost(Duration.ofSeconds(20)).until(() -> cleaned("papers") == 1);
+            await().until(() -> cleaned("papers") == 1);
         }
     }
 
@@ -174,7 +175,7 @@ class RetentionIT {
                 asked.countDown();
                 return false;
             });
-            assertThat(asked.await(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(asked.await(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
         assertThat(tables.count("inbox")).isEqualTo(3);
     }

@@ -3,7 +3,6 @@ package dev.warren.messaging.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class BrokerAwayIT {
             door.shut();
             try (var service =
                     new TallyService(world.surroundings.withBroker(door), TallyService.Setup.usual()).start()) {
-                await().atMost(Duration.ofSeconds(20)).until(() -> service.runtime.databaseTrouble() == null);
+                await().until(() -> service.runtime.databaseTrouble() == null);
                 world.command(service, tally, 3);
                 world.command(service, tally, 4);
                 assertThat(service.runtime.isPublishing()).isFalse();
@@ -43,7 +42,7 @@ class BrokerAwayIT {
                 new TallyService(world.surroundings.withLogin(user, "wrong"), TallyService.Setup.usual()).start()) {
             await().untilAsserted(() ->
                     assertThat(service.runtime.listenerTrouble()).contains("the broker refused the login"));
-            await().atMost(Duration.ofSeconds(20)).until(() -> service.runtime.databaseTrouble() == null);
+            await().until(() -> service.runtime.databaseTrouble() == null);
             world.command(service, tally, 3);
             world.admin.putUser(user, "wrong", "management");
             world.ask(tally, 5);
@@ -73,7 +72,7 @@ class BrokerAwayIT {
     @Test
     void connections_that_the_administrator_closes_under_load_lose_nothing() throws Exception {
         try (var service = world.service().start().awaitWorking()) {
-            await().atMost(Duration.ofSeconds(15)).until(() -> {
+            await().until(() -> {
                 world.ask(tally, 1);
                 return world.admin.closeConnections(world.surroundings.vhost()) >= 2;
             });

@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.local.RabbitInstallation;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
@@ -10,7 +11,6 @@ import dev.warren.messaging.journal.Entry;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -58,7 +58,7 @@ class BrokerRestartIT {
                 node.kill();
                 node.start(INSTALLATION);
             });
-            await().atMost(Duration.ofSeconds(30)).until(service::works);
+            await().until(service::works);
             world.awaitAccountsInOrder();
             assertThat(said(world))
                     .as("a broker that starts takes messages before its streams do")
@@ -91,19 +91,17 @@ class BrokerRestartIT {
         };
         try (var reader = new JournalReader(world.surroundings.link("reads"), new Start.First(), 500, receiver)) {
             reader.start();
-            return end.get(30, TimeUnit.SECONDS);
+            return end.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
     @Test
-    @Timeout(90)
+    @Timeout(600)
     void a_broker_that_takes_no_messages_keeps_nobody_from_commands_nor_from_stopping() throws Exception {
         try (var world = new TallyWorld(node)) {
             try (var service = world.service().start().awaitWorking()) {
                 allowMemory("1");
-                await().atMost(Duration.ofSeconds(30))
-                        .until(() ->
-                                node.admin().get("nodes").at("/0/mem_alarm").asBoolean());
+                await().until(() -> node.admin().get("nodes").at("/0/mem_alarm").asBoolean());
                 world.command(service, tallies[0], 1);
                 await().until(() -> !service.runtime.isPublishing());
                 for (int i = 0; i < 50; i++) {

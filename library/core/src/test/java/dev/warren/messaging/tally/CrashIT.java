@@ -65,7 +65,7 @@ class CrashIT {
         for (int kill = 1; kill <= 2; kill++) {
             int enough = world.witness.heard() + random.nextInt(1, 150);
             try (var killed = TallyProcess.start(world.surroundings)) {
-                await("seed " + seed).atMost(Duration.ofSeconds(30)).until(() -> {
+                await("seed " + seed).until(() -> {
                     ask(20);
                     return world.witness.heard() >= enough;
                 });

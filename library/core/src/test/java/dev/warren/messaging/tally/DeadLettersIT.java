@@ -274,7 +274,7 @@ class DeadLettersIT {
         for (int i = 0; i < 30; i++) {
             bad.add(parkedAmount(TallyDecider.UNLUCKY));
         }
-        await().atMost(Duration.ofSeconds(30)).until(() -> letters.parked() == 30);
+        await().until(() -> letters.parked() == 30);
         TallyDecider.IN_BAD_TIMES.remove(tally);
         Redrive started = letters.redrive(ALL, false, "ann");
         assertThat(started.matching()).isEqualTo(30);
@@ -291,7 +291,7 @@ class DeadLettersIT {
         for (int i = 0; i < 30; i++) {
             parkedAmount(0);
         }
-        await().atMost(Duration.ofSeconds(30)).until(() -> letters.parked() == 30);
+        await().until(() -> letters.parked() == 30);
         Redrive ended = awaitEnd(letters.redrive(ALL, false, "ann"));
         assertThat(ended.status()).isEqualTo(Redrive.Status.STOPPED);
         assertThat(ended.sent()).isEqualTo(1);
@@ -329,7 +329,7 @@ class DeadLettersIT {
     }
 
     private Redrive awaitEnd(Redrive redrive) {
-        return await().atMost(Duration.ofSeconds(30))
-                .until(() -> letters.findRedrive(redrive.id()), found -> found.status() != Redrive.Status.RUNNING);
+        return await().until(
+                        () -> letters.findRedrive(redrive.id()), found -> found.status() != Redrive.Status.RUNNING);
     }
 }

@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.tally.TallyDecider.FindNumber;
 import dev.warren.messaging.tally.TallyInput.Add;
@@ -96,7 +97,7 @@ class EffectsIT {
             await().until(() -> world.wire.consumers(TallyService.TALLY.queue()) == 0);
             assertThat(stopped).isNotDone();
             mayEnd.countDown();
-            stopped.get(20, TimeUnit.SECONDS);
+            stopped.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
             assertThat(world.books.total(tally)).isEqualTo(42);
             assertThat(world.totals(tally)).containsExactly(42L);
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.MessageProperties;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** More waits in the queue than a service has memory for. */
@@ -25,9 +24,8 @@ class LargeMessagesIT {
             }
             world.ask(tally, 1);
             try (var service = TallyProcess.start(world.surroundings, "-Xmx64m", "-XX:+ExitOnOutOfMemoryError")) {
-                await().atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(world.wire.ready(TallyService.TALLY.deadQueue()))
-                                .isEqualTo(MESSAGES));
+                await().untilAsserted(() -> assertThat(world.wire.ready(TallyService.TALLY.deadQueue()))
+                        .isEqualTo(MESSAGES));
                 world.awaitAccountsInOrder();
             }
             world.assertQueueIsEmpty();

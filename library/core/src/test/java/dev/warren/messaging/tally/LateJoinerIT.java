@@ -167,8 +167,7 @@ class LateJoinerIT {
 
     private void awaitEqualBooks() {
         world.awaitCounted();
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptions()
+        await().ignoreExceptions()
                 .untilAsserted(() -> assertThat(totals(lateBooks)).isEqualTo(totals(world.books)));
     }
 

@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.broker.Bindings.Management;
 import dev.warren.messaging.broker.Connections;
@@ -60,8 +61,8 @@ public record Surroundings(
         factory.setUsername(user);
         factory.setPassword(password);
         factory.setAutomaticRecoveryEnabled(false);
-        factory.setConnectionTimeout(2000);
-        factory.setHandshakeTimeout(5000);
+        factory.setConnectionTimeout((int) Await.LIMIT.toMillis());
+        factory.setHandshakeTimeout((int) Await.LIMIT.toMillis());
         // Less than the default, so that a test need not send as much to exceed it.
         factory.setMaxInboundMessageBodySize(LARGEST_BODY + 1);
         return factory;
@@ -70,6 +71,9 @@ public record Surroundings(
     /** A link to the broker; not started. */
     public Link link(String name) {
         var factory = connectionFactory();
+        // A link tries again after a timeout, so short ones fail no test.
+        factory.setConnectionTimeout(2000);
+        factory.setHandshakeTimeout(5000);
         return new Link(name, connection -> Connections.open(factory, connection));
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.messaging.events.Message;
-import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,8 @@ class SuspectsIT {
             }
         }
         try (var survivor = TallyProcess.start(world.surroundings, "-Dtally.mortal=true")) {
-            var parked = await().atMost(Duration.ofSeconds(20))
-                    .until(() -> world.wire.take(TallyService.TALLY.deadQueue()), message -> message != null);
+            var parked =
+                    await().until(() -> world.wire.take(TallyService.TALLY.deadQueue()), message -> message != null);
             assertThat(parked.getProps().getMessageId()).isEqualTo(deadly.id().toString());
             assertThat(parked.getProps().getHeaders().get("warren-reason").toString())
                     .contains("came back again and again");

@@ -1,5 +1,6 @@
 package dev.warren.messaging.tally;
 
+import dev.warren.local.Await;
 import dev.warren.local.Jvm;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.tally.TallyService.Setup;
@@ -65,7 +66,7 @@ final class TallyProcess implements AutoCloseable {
 
     /** Waits until the process has ended and returns its exit code. */
     int awaitEnd() throws InterruptedException {
-        if (!process.waitFor(30, TimeUnit.SECONDS)) {
+        if (!process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the process still runs");
         }
         return process.exitValue();

@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.Await;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.MessagingConfiguration;
@@ -127,7 +128,7 @@ final class TallyService implements AutoCloseable {
 
     /** Waits until it consumes, commits and publishes. */
     TallyService awaitWorking() {
-        await().atMost(Duration.ofSeconds(30)).until(this::works);
+        await().until(this::works);
         return this;
     }
 
@@ -141,7 +142,7 @@ final class TallyService implements AutoCloseable {
 
     /** Gives a command and waits for the state that it leaves. */
     Tally command(TallyInput input) throws Exception {
-        return commands().submit(input).get(10, TimeUnit.SECONDS);
+        return commands().submit(input).get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     double metered(String name) {

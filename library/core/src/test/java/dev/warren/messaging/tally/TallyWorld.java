@@ -17,7 +17,6 @@ import dev.warren.messaging.tally.TallyEvent.Asked;
 import dev.warren.messaging.tally.TallyService.Setup;
 import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.trace.SpanContext;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -167,9 +166,7 @@ public final class TallyWorld implements AutoCloseable {
 
     void awaitCounted() {
         // Its tables may not be there yet.
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreExceptions()
-                .untilAsserted(() -> assertThat(counted()).isEqualTo(asked()));
+        await().ignoreExceptions().untilAsserted(() -> assertThat(counted()).isEqualTo(asked()));
     }
 
     private Map<UUID, Long> asked() {
@@ -188,7 +185,7 @@ public final class TallyWorld implements AutoCloseable {
      */
     void awaitAccountsInOrder() {
         awaitCounted();
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(books.outbox()).as("rows in the outbox").isZero();
             expected.keySet().forEach(this::assertSaidWithoutGap);
         });

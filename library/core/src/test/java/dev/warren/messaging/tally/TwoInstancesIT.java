@@ -2,6 +2,7 @@ package dev.warren.messaging.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.Await;
 import dev.warren.messaging.tally.TallyService.Setup;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,8 @@ class TwoInstancesIT {
                 world.owe(tally, 110);
             }
             for (var answer : answers) {
-                assertThat(answer.get(20, TimeUnit.SECONDS).version()).isPositive();
+                assertThat(answer.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS).version())
+                        .isPositive();
             }
             world.awaitAccountsInOrder();
             tallies.forEach(tally -> assertThat(world.books.version(tally)).isEqualTo(150));

@@ -7,6 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.local.Await;
 import dev.warren.messaging.events.Message;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,10 +29,10 @@ final class Wire implements AutoCloseable {
 
     /** Publishes until the broker has confirmed it, over as many connections as that takes. */
     synchronized void publish(String exchange, String key, BasicProperties properties, byte[] body) {
-        await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO).until(() -> {
+        await().pollDelay(Duration.ZERO).until(() -> {
             try {
                 channel().basicPublish(exchange, key, true, properties, body);
-                channel().waitForConfirmsOrDie(5000);
+                channel().waitForConfirmsOrDie(Await.LIMIT.toMillis());
                 return true;
             } catch (IOException | TimeoutException | ShutdownSignalException e) {
                 disconnect();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
+import dev.warren.local.Await;
 import dev.warren.local.Certificates;
 import dev.warren.local.SilentPeer;
 import io.micronaut.context.ApplicationContext;
@@ -53,14 +54,22 @@ class EncryptedGatewayTest implements TestPropertyProvider {
     public Map<String, String> getProperties() {
         certificates = new Certificates(folder.resolve("tls")).make("dns:localhost,dns:carrier", Duration.ZERO);
         return Map.of(
-                "micronaut.server.port", "-1",
-                "micronaut.server.http-version", "2.0",
-                "micronaut.server.ssl.enabled", "true",
-                "micronaut.certificate.file.server.path", certificates.server().toString(),
+                "warren.gateway.timeout",
+                "10m",
+                "micronaut.server.port",
+                "-1",
+                "micronaut.server.http-version",
+                "2.0",
+                "micronaut.server.ssl.enabled",
+                "true",
+                "micronaut.certificate.file.server.path",
+                certificates.server().toString(),
                 "micronaut.certificate.file.authority.path",
-                        certificates.authority().toString(),
-                "micronaut.http.services.gateway.ssl.enabled", "true",
-                "micronaut.http.services.gateway.ssl.trust-name", "authority");
+                certificates.authority().toString(),
+                "micronaut.http.services.gateway.ssl.enabled",
+                "true",
+                "micronaut.http.services.gateway.ssl.trust-name",
+                "authority");
     }
 
     /** An instance is believed by the name of its service. */
@@ -113,9 +122,14 @@ class EncryptedGatewayTest implements TestPropertyProvider {
         try (var renewed = ApplicationContext.run(
                 EmbeddedServer.class,
                 Map.of(
-                        "micronaut.server.port", "-1",
-                        "micronaut.server.ssl.enabled", "true",
-                        "micronaut.certificate.file.server.path", file.toString()))) {
+                        "warren.gateway.timeout",
+                        "10m",
+                        "micronaut.server.port",
+                        "-1",
+                        "micronaut.server.ssl.enabled",
+                        "true",
+                        "micronaut.certificate.file.server.path",
+                        file.toString()))) {
             var health = HttpRequest.newBuilder(URI.create("https://localhost:" + renewed.getPort() + "/health"));
             assertThatThrownBy(() -> send(health, Version.HTTP_2, next)).hasMessageContaining("certification path");
 
@@ -146,7 +160,7 @@ class EncryptedGatewayTest implements TestPropertyProvider {
                 .sslContext(trusted.context())
                 .version(version)
                 .build()) {
-            return client.send(request.timeout(Duration.ofSeconds(10)).build(), BodyHandlers.ofString());
+            return client.send(request.timeout(Await.LIMIT).build(), BodyHandlers.ofString());
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Wire;
+import io.micronaut.context.annotation.Property;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the owner of a path sees of a request, byte by byte, and the caller of an answer. */
 @MicronautTest(transactional = false)
+@Property(name = "warren.gateway.timeout", value = "10m")
 class RawRequestsTest {
 
     private static final AtomicInteger OWNERS = new AtomicInteger();

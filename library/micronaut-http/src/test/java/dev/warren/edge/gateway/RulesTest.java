@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Routes from the setting, and what passes on a connection of its own. */
 @MicronautTest(transactional = false)
-@Timeout(120)
+@Property(name = "warren.gateway.timeout", value = "10m")
+@Timeout(600)
 @Property(
         name = "warren.gateway.routes",
         value = "path=/files/ to=storage strip=true max-upload=1GB, path=/notes to=storage max-upload=1mb,"

@@ -2,6 +2,7 @@ package dev.warren.edge.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.warren.local.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +12,7 @@ import java.net.Socket;
 /** HTTP/1.1 by hand, for what no client library would send. */
 public final class Wire {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = (int) Await.LIMIT.toMillis();
 
     private Wire() {}
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.Provider;
+import dev.warren.local.Await;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeGate.Luck;
@@ -51,8 +52,7 @@ class StripeProviderTest extends ProviderContract {
                 stripe.uri().toString(),
                 10_000,
                 Duration.ofMinutes(5));
-        return new StripeEvents(
-                new StripeApi(settings, Duration.ofSeconds(30)), settings, Clock.fixed(now, ZoneOffset.UTC));
+        return new StripeEvents(new StripeApi(settings, Await.LIMIT), settings, Clock.fixed(now, ZoneOffset.UTC));
     }
 
     @Override
