@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.warren.events.ContractModule;
 import dev.warren.events.UserLookup;
+import dev.warren.local.RunningService;
+import dev.warren.local.TestClient;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.RunningOrderService;
@@ -27,13 +29,18 @@ class UserOrdersIT {
 
     private final CountDownLatch theEnd = new CountDownLatch(1);
     private RunningOrderService service;
+
+    /** A second instance, for the tests in which the deadline of the lookup passes. */
+    private RunningService impatient;
+
     private Somebody somebody;
     private String first;
     private String second;
 
     @BeforeAll
     void start() {
-        service = RunningOrderService.start(Map.of("orders.user-lookup-deadline", "1s"));
+        service = RunningOrderService.start(Map.of("orders.user-lookup-deadline", "30s"));
+        impatient = service.startService(Map.of("orders.user-lookup-deadline", "100ms"));
         first = service.post("/orders", Bodies.anOrder()).id();
         second = service.post("/orders", Bodies.anOrder()).id();
     }
@@ -92,12 +99,12 @@ class UserOrdersIT {
             theEnd.await();
             return ada(question);
         });
-        assertComesAlone();
+        assertComesAlone(impatient.client());
     }
 
     @Test
     void while_nobody_is_there_to_answer_the_orders_come_alone() {
-        assertComesAlone();
+        assertComesAlone(impatient.client());
     }
 
     @Test
@@ -105,11 +112,11 @@ class UserOrdersIT {
         somebody = service.somebodyAnswers(question -> {
             throw new IllegalStateException("no database");
         });
-        assertComesAlone();
+        assertComesAlone(service.client());
     }
 
-    private void assertComesAlone() {
-        var answer = service.get(PATH);
+    private void assertComesAlone(TestClient client) {
+        var answer = client.get(PATH);
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().get("user").isNull()).isTrue();
         assertThat(answer.json().get("degraded").asBoolean()).isTrue();

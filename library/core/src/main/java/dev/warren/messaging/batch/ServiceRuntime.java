@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** A call that takes longer is made again with its key after the next start. */
-    private static final Duration EFFECTS_AT_STOP = Duration.ofSeconds(4);
+    static final Duration EFFECTS_AT_STOP = Duration.ofSeconds(4);
 
     /** The larger part of what {@link #stop} may take: what a batch has begun is better ended than interrupted. */
-    private static final Duration BATCHES_AT_STOP = Duration.ofSeconds(12);
+    static final Duration BATCHES_AT_STOP = Duration.ofSeconds(12);
 
     /** What a service brings: who it is, what it says and hears, how it decides and stores, and what it does outside. */
     public record Service<E, K extends Comparable<K>, S, I, F>(

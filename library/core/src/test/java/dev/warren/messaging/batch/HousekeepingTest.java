@@ -2,6 +2,7 @@ package dev.warren.messaging.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
@@ -11,29 +12,44 @@ import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Outbox.Backlog;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.outbox.Publishing;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How often a service asks its database while nothing arrives. */
 class HousekeepingTest implements States<String, String, String> {
 
+    /** Supports only the statement with which a transaction is checked before its commit. */
+    private static final Connection CONNECTION = (Connection) Proxy.newProxyInstance(
+            HousekeepingTest.class.getClassLoader(),
+            new Class<?>[] {Connection.class, Statement.class},
+            (proxy, method, arguments) -> method.getName().equals("createStatement") ? proxy : false);
+
     private Instant now = Instant.parse("2026-01-31T12:00:00Z");
     private Instant published = now;
     private Instant deadline = Instant.MAX;
     private int waiting;
     private int looks;
+    private int claimable;
 
     private final Outbox outbox = new Outbox() {
         @Override
         public List<Message> claim(Connection transaction, Instant at, Duration age, int limit, long large) {
-            return List.of();
+            int claimed = Math.min(limit, claimable);
+            claimable -= claimed;
+            return Stream.generate(() -> new Message(UUID.randomUUID(), "", "", new BasicProperties(), new byte[0]))
+                    .limit(claimed)
+                    .toList();
         }
 
         @Override
@@ -53,16 +69,34 @@ class HousekeepingTest implements States<String, String, String> {
             published = at;
         }
     };
+    private final Broker broker = new Broker();
     private final Housekeeping<String, String> housekeeping = new Housekeeping<>(
-            new Database(work -> work.in(null), null, outbox, null, publishing),
+            new Database(work -> work.in(CONNECTION), null, outbox, null, publishing),
             this,
-            new Outgoing(10) {
-                @Override
-                public boolean isPublishing() {
-                    return true;
-                }
-            },
+            broker,
             Settings.read(OutboxConfiguration.class, (name, type) -> null));
+
+    /** Holds ten messages at a time. */
+    private static final class Broker extends Outgoing {
+        Broker() {
+            super(10);
+        }
+
+        @Override
+        public boolean isPublishing() {
+            return true;
+        }
+
+        /** Confirms the messages that it holds and returns their number. */
+        int confirmAll() throws InterruptedException {
+            while (hasWaiting()) {
+                landed(next(0), true);
+            }
+            var confirmed = takeConfirmed();
+            forget(confirmed);
+            return confirmed.size();
+        }
+    }
 
     @BeforeEach
     void itComesToRest() throws SQLException {
@@ -88,6 +122,17 @@ class HousekeepingTest implements States<String, String, String> {
         waiting = 1;
         looksWithin(4);
         assertThat(looksWithin(10)).isEqualTo(10);
+    }
+
+    @Test
+    void a_backlog_is_claimed_as_it_is_confirmed_while_the_clock_stands_still() throws Exception {
+        claimable = 50;
+        housekeeping.hurry();
+
+        for (int round = 0; round < 5; round++) {
+            housekeeping.run(now);
+            assertThat(broker.confirmAll()).as("confirmed in round %s", round).isEqualTo(10);
+        }
     }
 
     private int looksWithin(int seconds) throws SQLException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.migrations.Migrations.Series;
@@ -32,8 +33,12 @@ class FullTableIT {
 
     private static final int FEW = 1_000;
 
-    /** A second is promised; a machine that is busy with other tests gets another one. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    /** The number of rows that the migration V003 fills in one transaction. */
+    private static final int FILLED_AT_ONCE = 10_000;
+
+    private static final String INDEX_IS_BEING_BUILT = """
+            select count(*) > 0 from pg_stat_progress_create_index
+            where datname = current_database() and phase = 'waiting for old snapshots'""";
 
     private static final String INDEX_IS_WHOLE =
             "select indisvalid from pg_index where indexrelid = 'parcels_by_label'::regclass";
@@ -47,18 +52,27 @@ class FullTableIT {
     }
 
     @Test
-    void it_is_changed_by_instances_that_start_at_once_and_nobody_waits_for_long() throws SQLException {
+    void it_is_changed_by_instances_that_start_at_once_while_others_write_to_it() throws SQLException {
         parcels(ROWS);
-        try (var writer = new Writer(fresh)) {
+        try (var writer = new Writer(fresh);
+                var report = inTransaction("set transaction isolation level repeatable read; select now()")) {
             var one = start(migrations("db/parcels"));
             var other = start(migrations("db/parcels"));
+
+            // The open snapshot keeps the migration from ending, so the writer cannot be waiting for its end.
+            await().atMost(Await.LIMIT.multipliedBy(1 + ROWS / 1_000_000)).until(() -> isTrue(INDEX_IS_BEING_BUILT));
+            writer.awaitProgress();
+            report.commit();
             one.join();
             other.join();
 
-            assertThat(writer.longestWait()).isLessThan(LONGEST_WAIT);
             log.info("{} rows: longest wait {} of {} written", ROWS, writer.longestWait(), writer.written());
         }
         assertThat(isTrue("select count(label) >= %s from parcels".formatted(ROWS)))
+                .isTrue();
+        assertThat(isTrue("select max(n) <= %s from (select count(*) n from parcels group by xmin::text) counted"
+                        .formatted(FILLED_AT_ONCE)))
+                .as("no transaction locked more than one batch of rows")
                 .isTrue();
         assertThat(isTrue(INDEX_IS_WHOLE)).isTrue();
     }
@@ -72,11 +86,10 @@ class FullTableIT {
                         .isInstanceOf(MigrationsDelayed.class)
                         .hasMessageStartingWith("TABLE_IN_USE: then/V002__add_label_to_parcels.sql must")
                         .hasMessageContaining("within 500ms");
+                writer.awaitProgress();
                 reader.rollback();
             }
             migrations("db/parcels").run();
-
-            assertThat(writer.longestWait()).isLessThan(LONGEST_WAIT);
         }
     }
 

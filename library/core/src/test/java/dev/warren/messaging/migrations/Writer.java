@@ -1,5 +1,7 @@
 package dev.warren.messaging.migrations;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.warren.local.TestDatabase;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -38,6 +40,12 @@ final class Writer implements AutoCloseable {
 
     int written() {
         return written;
+    }
+
+    /** Blocks until a round that began after this call has ended. */
+    void awaitProgress() {
+        int before = written;
+        await().until(() -> written > before + 2);
     }
 
     /** Ends the work. */

@@ -27,6 +27,10 @@ class RegistryIT {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration EXPIRY = Duration.ofMillis(1500);
 
+    /** No heartbeat is due and no instance expires while a test runs. */
+    private static final RegistryConfiguration SLOW =
+            new RegistryConfiguration(Duration.ofMinutes(10), Duration.ofHours(1));
+
     @AutoClose
     private static final TallyWorld world = new TallyWorld();
 
@@ -38,15 +42,18 @@ class RegistryIT {
     /** One instance with its connections. */
     private record Node(Registry registry, Links links) {
 
-        static Node start(Surroundings surroundings, String service, int port, Clock clock) {
+        /** Starts to listen, and announces nothing yet. */
+        static Node start(Surroundings surroundings, String service, RegistryConfiguration configuration, Clock clock) {
             var links = new Links(surroundings.link(service + " publishes"), surroundings.link(service + " consumes"));
-            var registry = new Registry(
-                    service, links, new RegistryConfiguration(INTERVAL, EXPIRY), new SimpleMeterRegistry(), clock);
+            var registry = new Registry(service, links, configuration, new SimpleMeterRegistry(), clock);
             links.publishing().start();
             links.consuming().start();
             registry.start();
-            registry.announce("127.0.0.1", port, "1.0", List.of("/" + service));
             return new Node(registry, links);
+        }
+
+        void announce(String service, int port) {
+            registry.announce("127.0.0.1", port, "1.0", List.of("/" + service));
         }
 
         List<String> sees(State state) {
@@ -79,8 +86,20 @@ class RegistryIT {
     }
 
     private Node node(Surroundings surroundings, String service, int port, Clock clock) {
-        var node = Node.start(surroundings, service, port, clock);
+        var node = Node.start(surroundings, service, new RegistryConfiguration(INTERVAL, EXPIRY), clock);
         nodes.add(node);
+        node.announce(service, port);
+        return node;
+    }
+
+    /** Starts a node with the {@link #SLOW} settings, and returns when it can publish and sees the first two. */
+    private Node slowNode(String service) {
+        var node = Node.start(world.surroundings, service, SLOW, Clock.systemUTC());
+        nodes.add(node);
+        await().untilAsserted(() -> {
+            assertThat(node.links().publishing().current()).isPresent();
+            assertThat(node.sees(State.UP)).contains("tally-service", "witness-service");
+        });
         return node;
     }
 
@@ -94,14 +113,24 @@ class RegistryIT {
 
     @Test
     void a_newcomer_is_answered_at_once_and_knows_where_everybody_is() {
-        var late = node(world.surroundings, "late-service", 8083);
-        await().atMost(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(late.sees(State.UP))
-                        .containsExactly("late-service", "tally-service", "witness-service"));
-        assertThat(late.registry().instances()).extracting(Instance::port).containsExactly(8083, 8081, 8082);
+        var quiet = slowNode("quiet-service");
+        quiet.announce("quiet-service", 8084);
+        await().until(() -> quiet.sees(State.UP).contains("quiet-service"));
+
+        var late = slowNode("late-service");
+        late.announce("late-service", 8083);
+
+        // The next regular heartbeat of quiet-service is minutes away, so only its answer can make it known.
+        await().untilAsserted(() -> assertThat(late.sees(State.UP))
+                .containsExactly("late-service", "quiet-service", "tally-service", "witness-service"));
+        assertThat(late.registry().instances()).extracting(Instance::port).containsExactly(8083, 8084, 8081, 8082);
         assertThat(late.registry().instances())
                 .extracting(Instance::routes)
-                .containsExactly(List.of("/late-service"), List.of("/tally-service"), List.of("/witness-service"));
+                .containsExactly(
+                        List.of("/late-service"),
+                        List.of("/quiet-service"),
+                        List.of("/tally-service"),
+                        List.of("/witness-service"));
     }
 
     /** Otherwise its next start would count as older than this one, and stay unheard. */
@@ -130,22 +159,24 @@ class RegistryIT {
 
     @Test
     void whoever_leaves_is_gone_at_once_and_stays_away() throws Exception {
-        witness.leave();
-        // Sooner than silence alone would make it go.
-        await().atMost(EXPIRY.dividedBy(2))
-                .untilAsserted(() -> assertThat(tally.registry().instances()).hasSize(1));
+        var observer = slowNode("observer-service").registry();
+        witness.registry().close();
+        // Silence alone would take an hour to remove it from this view.
+        await().untilAsserted(() ->
+                assertThat(observer.instances()).extracting(Instance::service).containsExactly("tally-service"));
         Instant gone = Instant.now();
         await().until(() -> {
-            assertThat(tally.registry().instances()).hasSize(1);
-            return tally.registry().instances().getFirst().lastSeen().isAfter(gone.plus(INTERVAL.multipliedBy(4)));
+            assertThat(observer.instances()).hasSize(1);
+            return observer.instances().getFirst().lastSeen().isAfter(gone.plus(INTERVAL.multipliedBy(4)));
         });
     }
 
     @Test
     void whoever_dies_without_a_word_is_suspect_first_and_then_gone() {
+        // In this view it stays suspect for an hour, so the test cannot miss that state.
+        var observer = slowNode("observer-service");
         door.shut();
-        await().pollInterval(Duration.ofMillis(20))
-                .untilAsserted(() -> assertThat(tally.sees(State.SUSPECT)).containsExactly("witness-service"));
+        await().untilAsserted(() -> assertThat(observer.sees(State.SUSPECT)).containsExactly("witness-service"));
         await().untilAsserted(() -> {
             assertThat(tally.sees(State.UP)).containsExactly("tally-service");
             assertThat(tally.sees(State.SUSPECT)).isEmpty();

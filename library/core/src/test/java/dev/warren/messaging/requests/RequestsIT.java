@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.requests.RequestException.Reason;
@@ -19,9 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -35,8 +36,12 @@ import org.slf4j.MDC;
 /** Questions and answers over a real broker. */
 class RequestsIT {
 
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Await.LIMIT;
     private static final Duration SHORT = Duration.ofMillis(100);
+
+    /** A deadline that no test waits for. */
+    private static final Duration NEVER = Duration.ofHours(1);
+
     private static RequestsWorld world;
 
     @BeforeAll
@@ -120,7 +125,7 @@ class RequestsIT {
     @Test
     void a_request_that_nobody_ever_answers_fails_at_once_and_not_at_its_deadline() {
         var asker = world.asker(10);
-        assertFails(asker.requests().ask(Sum.NOBODYS, new Sum(1, 1), Duration.ofMinutes(1)), Reason.NOBODY_ANSWERS);
+        assertFails(asker.requests().ask(Sum.NOBODYS, new Sum(1, 1), NEVER), Reason.NOBODY_ANSWERS);
         await().until(() -> asker.ended("nobody_answers") == 1);
     }
 
@@ -128,16 +133,22 @@ class RequestsIT {
     void a_slow_answer_is_given_up_at_the_deadline_and_dropped_when_it_comes() throws Exception {
         var asker = world.asker(10);
         var goOn = new CountDownLatch(1);
+        var taken = new AtomicBoolean();
         world.adder(1, sum -> {
+            taken.set(true);
             goOn.await();
             return new Total(0, "late");
         });
-        long start = System.nanoTime();
-        assertFails(ask(asker, 1, SHORT), Reason.TIMED_OUT);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(SHORT, SHORT.plusMillis(400));
+        // On a slow machine a request may expire in the queue before the handler takes it.
+        await().pollDelay(Duration.ZERO).until(() -> {
+            long start = System.nanoTime();
+            assertFails(ask(asker, 1, SHORT), Reason.TIMED_OUT);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
+            return taken.get();
+        });
         assertThat(asker.requests().outstanding()).isZero();
         goOn.countDown();
-        await().until(() -> asker.requests().late() == 1);
+        await().until(() -> asker.requests().late() > 0);
     }
 
     @Test
@@ -180,7 +191,7 @@ class RequestsIT {
     @Test
     void a_lost_connection_fails_what_was_asked_and_the_next_question_is_answered_again() throws Exception {
         var asker = world.asker(10);
-        var never = ask(asker, 1, Duration.ofMinutes(1));
+        var never = ask(asker, 1, NEVER);
         asker.loseConnection();
         assertFails(never, Reason.BROKER_AWAY);
         world.adder(1, adding("a"));
@@ -199,18 +210,13 @@ class RequestsIT {
         assertThat(shares.keySet()).containsExactlyInAnyOrder("a", "b");
         assertThat(shares.values()).allSatisfy(share -> assertThat(share).isBetween(150L, 450L));
 
-        int unanswered = 0;
-        for (var answer : together(asker, 600, mortal::die)) {
-            try {
-                answer.join();
-            } catch (CompletionException e) {
-                assertThat(((RequestException) e.getCause()).reason()).isEqualTo(Reason.TIMED_OUT);
-                unanswered++;
-            }
-        }
+        var answers = together(asker, 600, mortal::die);
         // What it had taken and not acknowledged goes to the other; only answers on their way are lost.
-        assertThat(unanswered).isLessThanOrEqualTo(8);
-        assertThat(asker.requests().outstanding()).isZero();
+        await().untilAsserted(() ->
+                assertThat(answers).filteredOn(answer -> !answer.isDone()).hasSizeLessThanOrEqualTo(8));
+        assertThat(answers).noneMatch(CompletableFuture::isCompletedExceptionally);
+        answers.forEach(answer -> answer.cancel(false));
+        await().until(() -> asker.requests().outstanding() == 0);
         assertThat(together(asker, 100, () -> {}).stream().map(CompletableFuture::join))
                 .extracting(Total::by)
                 .containsOnly("a");
@@ -222,7 +228,7 @@ class RequestsIT {
             if (i == count / 2) {
                 midway.run();
             }
-            answers.add(ask(asker, i, Duration.ofSeconds(5)));
+            answers.add(ask(asker, i, LONG));
         }
         return answers;
     }

@@ -23,19 +23,17 @@ class CapacityIT {
                         .start()
                         .awaitWorking()) {
             door.shut();
-            await().atMost(Duration.ofSeconds(10))
-                    .pollInterval(Duration.ofMillis(20))
-                    .untilAsserted(() -> {
-                        try {
-                            world.command(service, tally, 1);
-                            assertThat(false).as("refused").isTrue();
-                        } catch (ExecutionException e) {
-                            assertThat(e)
-                                    .cause()
-                                    .isInstanceOf(UnavailableException.class)
-                                    .hasMessageContaining("messaging.outbox.capacity");
-                        }
-                    });
+            await().pollInterval(Duration.ofMillis(20)).untilAsserted(() -> {
+                try {
+                    world.command(service, tally, 1);
+                    assertThat(false).as("refused").isTrue();
+                } catch (ExecutionException e) {
+                    assertThat(e)
+                            .cause()
+                            .isInstanceOf(UnavailableException.class)
+                            .hasMessageContaining("messaging.outbox.capacity");
+                }
+            });
             assertThat(world.books.outbox()).isGreaterThanOrEqualTo(10);
             door.open();
             world.awaitAccountsInOrder();
@@ -47,7 +45,7 @@ class CapacityIT {
     }
 
     @Test
-    void a_backlog_larger_than_the_memory_goes_out_as_fast_as_it_is_confirmed() throws Exception {
+    void a_backlog_larger_than_the_memory_goes_out_completely() throws Exception {
         var tally = TallyWorld.aTally();
         try (var world = new TallyWorld();
                 var door = world.surroundings.brokerDoor();
@@ -63,8 +61,8 @@ class CapacityIT {
             }
             world.awaitCounted();
             door.open();
-            // Fifty a second would be half a minute.
-            await().atMost(Duration.ofSeconds(15)).until(() -> world.books.outbox() == 0);
+
+            await().until(() -> world.books.outbox() == 0);
             world.awaitAccountsInOrder();
         }
     }

@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.messaging.tally.TallyInput.Add;
 import dev.warren.messaging.tally.TallyInput.AddLater;
 import dev.warren.messaging.tally.TallyService.Setup;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class DeadlinesIT {
 
-    private static final Duration TERM = Duration.ofSeconds(30);
-    private static final Duration OUTAGE = Duration.ofMinutes(2);
+    private static final Duration TERM = Await.LIMIT;
+    private static final Duration OUTAGE = Duration.ofMinutes(10);
 
     /** Longer, it would be taken for an outage. */
     private static final Duration STEP = Duration.ofSeconds(4);
@@ -57,9 +58,11 @@ class DeadlinesIT {
             await().until(() -> world.books.deadline(tally).isAfter(before));
             one.command(new Add(TallyWorld.aTally(), 1));
             other.command(new Add(TallyWorld.aTally(), 1));
-            assertThat(Duration.between(before, world.books.deadline(tally))).isBetween(OUTAGE, OUTAGE.plusSeconds(60));
+            assertThat(Duration.between(before, world.books.deadline(tally)))
+                    .isGreaterThanOrEqualTo(OUTAGE)
+                    .isLessThan(OUTAGE.multipliedBy(2));
             assertThat(world.books.total(tally)).isZero();
-            await().until(() -> {
+            await().pollInterval(Duration.ofMillis(10)).until(() -> {
                 one.command(new Add(TallyWorld.aTally(), 1));
                 clock.advance(STEP);
                 return world.books.total(tally) == 1;
@@ -95,7 +98,10 @@ class DeadlinesIT {
                 backlog.add(service.commands().submit(new Add(tally, 1000)));
             }
             clock.advance(Duration.ofSeconds(2));
-            assertThat(backlog.getLast().get(20, TimeUnit.SECONDS).total()).isEqualTo(200_000);
+            assertThat(backlog.getLast()
+                            .get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)
+                            .total())
+                    .isEqualTo(200_000);
             await().until(() -> world.books.total(tally) == 200_001);
         }
     }

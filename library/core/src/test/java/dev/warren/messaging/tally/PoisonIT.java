@@ -10,7 +10,6 @@ import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -111,16 +110,21 @@ class PoisonIT {
     void poison_is_parked_with_its_reason_and_those_behind_it_pass_at_once(Poison poison) {
         var other = TallyWorld.aTally();
         Message bad = poison.from(world, tally);
+        double retried = service.metered("warren.messages.retried");
         world.ask(tally, 1);
         world.ask(other, 2);
         world.publish(bad);
         world.ask(tally, 3);
         world.ask(other, 4);
-        await().atMost(Duration.ofSeconds(2)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(world.totals(tally)).containsExactly(1L, 4L);
             assertThat(world.totals(other)).containsExactly(2L, 6L);
         });
         GetResponse parked = awaitParked();
+        // Only an exception of the decider is retried. RetryIT shows that other messages pass a retried one.
+        assertThat(service.metered("warren.messages.retried") - retried)
+                .as("retries")
+                .isEqualTo(poison == Poison.DECIDER_THROWS ? 9 : 0);
         assertThat(parked.getBody()).isEqualTo(bad.body());
         assertThat(header(parked, "warren-reason")).contains(poison.reason);
         assertThat(header(parked, "warren-handler")).isEqualTo("tally-service");
@@ -165,8 +169,7 @@ class PoisonIT {
         Arrays.fill(body, (byte) 'a');
         world.wire.publish(healthy.exchange(), healthy.routingKey(), healthy.properties(), body);
         world.ask(tally, 1);
-        await().atMost(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(world.totals(tally)).containsExactly(1L));
+        await().untilAsserted(() -> assertThat(world.totals(tally)).containsExactly(1L));
         GetResponse parked = awaitParked();
         assertThat(parked.getBody()).hasSize(MessageSize.FIRST_PART).containsOnly('a');
         assertThat(header(parked, "warren-reason")).contains("2000001 bytes").contains("first 65536");

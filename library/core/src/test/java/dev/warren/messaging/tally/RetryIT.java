@@ -23,12 +23,12 @@ class RetryIT {
     void start() {
         world = new TallyWorld();
         service = world.service().start().awaitWorking();
-        TallyDecider.IN_BAD_TIMES.add(tally);
     }
 
     @AfterEach
     void stop() throws InterruptedException {
         TallyDecider.IN_BAD_TIMES.remove(tally);
+        TallyDecider.IN_BAD_TIMES_WHILE.remove(tally);
         service.close();
         world.assertQueueIsEmpty();
         world.close();
@@ -36,12 +36,11 @@ class RetryIT {
 
     @Test
     void what_failed_is_handled_once_when_times_are_better_and_nobody_waited_for_it() {
-        world.ask(tally, TallyDecider.UNLUCKY);
-        world.ask(tally, 1);
-        world.ask(tally, 2);
-        await().untilAsserted(() -> assertThat(world.totals(tally)).containsExactly(1L, 3L));
-        await().until(() -> service.metered("warren.messages.retried") >= 4);
-        TallyDecider.IN_BAD_TIMES.remove(tally);
+        // The failure ends by a count and all three are queued together, so the test does not race the retries.
+        TallyDecider.IN_BAD_TIMES_WHILE.put(tally, () -> service.metered("warren.messages.retried") < 4);
+        world.wire.publishTogether(
+                List.of(world.asked(tally, TallyDecider.UNLUCKY), world.asked(tally, 1), world.asked(tally, 2)));
+        world.owe(tally, TallyDecider.UNLUCKY + 1 + 2);
         await().untilAsserted(() -> assertThat(world.totals(tally)).containsExactly(1L, 3L, 16L));
         world.awaitAccountsInOrder();
         assertThat(world.wire.takeAll(TallyService.TALLY.deadQueue())).isEmpty();
@@ -50,6 +49,7 @@ class RetryIT {
 
     @Test
     void what_never_succeeds_is_parked_after_ten_attempts_with_the_history_of_them_all() {
+        TallyDecider.IN_BAD_TIMES.add(tally);
         Message bad = world.asked(tally, TallyDecider.UNLUCKY);
         world.publish(bad);
         GetResponse parked = await().until(() -> world.wire.take(TallyService.TALLY.deadQueue()), Objects::nonNull);

@@ -14,9 +14,11 @@ import dev.warren.messaging.tally.TallyInput.AddUnknown;
 import dev.warren.messaging.tally.TallyInput.NumberFound;
 import dev.warren.messaging.tally.TallyInput.TimePassed;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /** Adds up. Zero is a contradiction and a negative amount an error, so that tests have both. */
 final class TallyDecider implements Decider<UUID, Tally, TallyInput, TallyDecider.FindNumber> {
@@ -29,6 +31,9 @@ final class TallyDecider implements Decider<UUID, Tally, TallyInput, TallyDecide
 
     /** Tallies that have bad times now, in this process. */
     static final Set<UUID> IN_BAD_TIMES = ConcurrentHashMap.newKeySet();
+
+    /** Tallies whose bad times last for as long as a condition holds. */
+    static final Map<UUID, BooleanSupplier> IN_BAD_TIMES_WHILE = new ConcurrentHashMap<>();
 
     record FindNumber(UUID tally) {}
 
@@ -51,7 +56,7 @@ final class TallyDecider implements Decider<UUID, Tally, TallyInput, TallyDecide
             case Add add
             when add.amount() < 0 -> throw new IllegalStateException("a tally never shrinks: " + add.amount());
             case Add add
-            when add.amount() == UNLUCKY && IN_BAD_TIMES.contains(add.tally()) ->
+            when add.amount() == UNLUCKY && isInBadTimes(add.tally()) ->
                 throw new IllegalStateException("not in these times");
             case Add add when add.amount() == DEADLY && Boolean.getBoolean("tally.mortal") -> throw die();
             case Add add -> count(tally, add.amount(), tally.deadline(), now);
@@ -63,6 +68,11 @@ final class TallyDecider implements Decider<UUID, Tally, TallyInput, TallyDecide
             case AddUnknown unknown -> Decision.<Tally, FindNumber>become(tally).perform(new FindNumber(tally.id()));
             case NumberFound found -> count(tally, found.number(), tally.deadline(), now);
         };
+    }
+
+    private static boolean isInBadTimes(UUID tally) {
+        return IN_BAD_TIMES.contains(tally)
+                || IN_BAD_TIMES_WHILE.getOrDefault(tally, () -> false).getAsBoolean();
     }
 
     private static IllegalStateException die() {

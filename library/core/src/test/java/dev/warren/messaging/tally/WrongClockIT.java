@@ -23,8 +23,8 @@ class WrongClockIT {
 
     private static final Duration AHEAD = Duration.ofMinutes(20);
 
-    /** Long enough for a busy machine to look at what happens before it. */
-    private static final Duration CLAIM_AGE = Duration.ofSeconds(8);
+    /** Longer than the test runs, and shorter than the clock is ahead. */
+    private static final Duration CLAIM_AGE = Duration.ofMinutes(15);
 
     private final UUID tally = TallyWorld.aTally();
     private final UUID late = TallyWorld.aTally();
@@ -64,18 +64,27 @@ class WrongClockIT {
     void it_publishes_nothing_that_another_has_just_stored() throws Exception {
         Message fresh = world.asked(tally, 5);
         store(fresh, Instant.now());
-        store(world.asked(late, 7), Instant.now().minusSeconds(60));
+        store(world.asked(late, 7), Instant.now().minus(CLAIM_AGE).minusSeconds(60));
 
         await().until(() -> world.books.total(late) == 7);
         assertThat(world.books.total(tally)).isZero();
-        // Until nobody can be about to publish it any more.
-        await().atMost(Duration.ofSeconds(30)).until(() -> world.books.total(tally) == 5);
+        ageOutbox();
+        await().until(() -> world.books.total(tally) == 5);
     }
 
     /** By a deadline that has passed by any clock. */
     private void assertItFindsWhatIsDue(UUID other) {
         world.books.overdue(other, 1);
         await().until(() -> world.books.total(other) == 2);
+    }
+
+    /** Makes the claims in the outbox older than the claim age. */
+    private void ageOutbox() throws SQLException {
+        try (var connection = ahead.database.getConnection();
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(true);
+            statement.execute("update outbox set claimed_at = claimed_at - interval '1 hour'");
+        }
     }
 
     private void store(Message message, Instant at) throws SQLException {

@@ -1,13 +1,11 @@
 package dev.warren.messaging.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DatabaseClockTest {
 
     private static final Instant TRUE_TIME = Instant.parse("2026-03-29T00:59:30Z");
+
+    /** Every answer of the database arrives at this moment, so the speed of the test changes nothing. */
+    private final long start = System.nanoTime();
 
     private Instant machine = TRUE_TIME;
     private final DatabaseClock clock = new DatabaseClock(((InstantSource) () -> machine).withZone(ZoneOffset.UTC));
@@ -80,14 +81,16 @@ class DatabaseClockTest {
         assertTimeIs(TRUE_TIME.plusSeconds(3600));
     }
 
-    /** The database says a time, and its answer has taken so long until now. */
+    /** The database says a time, and its answer has taken so long. */
     private void hear(Instant told, Duration taken) {
-        long now = System.nanoTime();
-        clock.learn(told, now - taken.toNanos(), now);
+        clock.learn(told, start - taken.toNanos(), start);
     }
 
     /** But for what the test has taken. */
     private void assertTimeIs(Instant expected) {
-        assertThat(clock.instant()).isCloseTo(expected, within(900, ChronoUnit.MILLIS));
+        Instant earliest = expected.plusNanos(System.nanoTime() - start);
+        Instant actual = clock.instant();
+        Instant latest = expected.plusNanos(System.nanoTime() - start);
+        assertThat(actual).isBetween(earliest, latest);
     }
 }

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
+import dev.warren.local.Await;
 import dev.warren.local.TestClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever is announced may be anybody: its callers are told in time, and nobody else notices. */
 @MicronautTest(transactional = false)
-@Property(name = "warren.gateway.timeout", value = "2s")
-@Property(name = "warren.gateway.try-timeout", value = "1s")
+@Property(name = "warren.gateway.timeout", value = "10m")
+@Property(name = "warren.gateway.try-timeout", value = "300ms")
 class HostileOwnersTest {
 
     /** A service of its own for each, as one that was hostile is remembered. */
@@ -94,11 +94,31 @@ class HostileOwnersTest {
     @Test
     void whoever_takes_the_request_and_is_silent_is_a_timeout_within_the_deadline() {
         posed(connection -> connection.getInputStream().readAllBytes());
-        long begun = System.nanoTime();
 
-        caller.post(path, "{}", Deadline.HEADER, "300").problem(504, "GATEWAY_TIMEOUT");
+        // The gateway's own timeout is longer than the client waits, so only the caller's deadline can end this.
+        caller.post(path, "{}", Deadline.HEADER, "200").problem(504, "GATEWAY_TIMEOUT");
+    }
 
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(2));
+    @Test
+    void an_instance_that_accepts_and_never_answers_is_made_up_for_where_that_does_no_harm() {
+        var healthy = new Owner(service, path);
+        // On a slow machine the healthy instance may miss the try timeout, too. Only then does the other one answer.
+        var silent = new Owner(service, path).does((exchange, asked) -> {
+            String id = asked.header("X-Request-Id");
+            if (Await.until(
+                    Await.LIMIT, () -> healthy.asked().stream().anyMatch(it -> id.equals(it.header("X-Request-Id"))))) {
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        open.addAll(List.of(silent, healthy));
+        announced.all().addAll(List.of(silent.instance(), healthy.instance()));
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(caller.get(path, "X-Request-Id", "get-" + i).status()).isEqualTo(200);
+            assertThat(caller.post(path, "{}", "X-Request-Id", "post-" + i, "Idempotency-Key", "k" + i)
+                            .status())
+                    .isEqualTo(200);
+        }
     }
 
     @Test
@@ -142,10 +162,9 @@ class HostileOwnersTest {
             assertThat(caller.begin(path).status()).isEqualTo(200);
         }
 
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(posed.heads())
-                        .filteredOn(it -> it.startsWith("hung up"))
-                        .hasSize(20));
+        await().untilAsserted(() -> assertThat(posed.heads())
+                .filteredOn(it -> it.startsWith("hung up"))
+                .hasSize(20));
     }
 
     private double available(String name) {

@@ -146,6 +146,7 @@ class IssuerKeysTest {
 
     @Test
     void strangers_neither_have_the_issuer_asked_for_each_nor_stand_in_the_way_of_others() {
+        long begun = System.nanoTime();
         theKeysAreKnown();
         String known = TestIssuer.signed(current);
         for (int i = 0; i < 100; i++) {
@@ -155,7 +156,9 @@ class IssuerKeysTest {
             assertThat(verdict(known)).isEqualTo(GOOD);
         }
 
-        assertThat(issuer.timesAsked()).isLessThan(20);
+        // One more request is allowed every two seconds.
+        long refilled = Duration.ofNanos(System.nanoTime() - begun).toSeconds() / 2;
+        assertThat((long) issuer.timesAsked()).isLessThan(20 + refilled);
         issuer.publish(current.toPublicJWK(), next.toPublicJWK());
         await().untilAsserted(() -> assertThat(verdict(next)).isEqualTo(GOOD));
     }

@@ -8,6 +8,7 @@ import dev.warren.local.TestClient.Answer;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -100,6 +101,7 @@ class RateLimitTest {
 
     @Test
     void health_is_told_however_much_was_asked_from_the_same_address() {
+        long begun = System.nanoTime();
         refusalsBefore429(401, () -> caller.get("/safe/mine"));
 
         for (String health : List.of("/health", "/health/liveness", "/health/readiness")) {
@@ -108,7 +110,10 @@ class RateLimitTest {
             }
         }
         // One more is allowed each second.
-        assertThat(refusalsBefore429(401, () -> caller.get("/safe/mine"))).isLessThan(10);
+        long allowed = refusalsBefore429(401, () -> caller.get("/safe/mine"));
+        assertThat(allowed)
+                .isLessThanOrEqualTo(
+                        1 + Duration.ofNanos(System.nanoTime() - begun).toSeconds());
     }
 
     private static int refusalsBefore429(int refusal, Supplier<Answer> question) {

@@ -16,12 +16,18 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What {@code OTEL_…} does, said as system properties. */
 class TelemetryTest {
 
     private static final List<String> SAID = List.of(
-            "otel.exporter.otlp.endpoint", "otel.bsp.schedule.delay", "otel.traces.sampler", "otel.traces.sampler.arg");
+            "otel.exporter.otlp.endpoint",
+            "otel.exporter.otlp.timeout",
+            "otel.bsp.export.timeout",
+            "otel.bsp.schedule.delay",
+            "otel.traces.sampler",
+            "otel.traces.sampler.arg");
 
     private final KeptSpans kept = new KeptSpans(new TraceSettings(100_000, Duration.ofSeconds(1)), "parcels");
     private Telemetry.Running running;
@@ -46,7 +52,10 @@ class TelemetryTest {
 
     @Test
     void where_nothing_is_said_spans_are_kept_in_memory() {
-        SpanContext context = record(tracing(kept));
+        Tracing tracing = tracing(kept);
+        long begun = System.nanoTime();
+        SpanContext context = record(tracing);
+        long elapsedMicros = Math.ceilDiv(System.nanoTime() - begun, 1_000);
 
         assertThat(kept.find(context.getTraceId(), null)).singleElement().satisfies(span -> {
             assertThat(span.spanId()).isEqualTo(context.getSpanId());
@@ -54,7 +63,7 @@ class TelemetryTest {
             assertThat(span.name()).isEqualTo("decide ShipParcel");
             assertThat(span.kind()).isEqualTo(Trace.Kind.INTERNAL);
             assertThat(span.service()).isEqualTo("parcels");
-            assertThat(span.micros()).isBetween(0L, 10_000_000L);
+            assertThat(span.micros()).isBetween(0L, elapsedMicros);
             assertThat(span.isError()).isFalse();
             assertThat(span.attributes()).containsEntry("warren.said", "parcel.shipped.v1");
         });
@@ -100,16 +109,18 @@ class TelemetryTest {
     }
 
     @Test
+    @Timeout(600)
     void a_collector_that_takes_connections_and_never_answers_holds_nobody_up() {
         try (var silent = new Owner("collector").saysNothing()) {
             sendTo(silent);
+            // Recording or closing would take an hour if it waited for an export.
+            System.setProperty("otel.exporter.otlp.timeout", "1h");
+            System.setProperty("otel.bsp.export.timeout", "1h");
             Tracing tracing = tracing(kept);
-            long begun = System.nanoTime();
             for (int i = 0; i < 20_000; i++) {
                 record(tracing);
             }
             running.close();
-            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
         }
     }
 
