@@ -68,6 +68,7 @@
 
         <micronaut.version>4.10.8</micronaut.version>
         <amqp-client.version>5.37.0</amqp-client.version>
+        <apiguardian.version>1.1.2</apiguardian.version>
         <archunit.version>1.4.1</archunit.version>
         <awaitility.version>4.3.0</awaitility.version>
         <bucket4j.version>8.15.0</bucket4j.version>
@@ -159,6 +160,11 @@
                 <version>${kubernetes-model.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>org.apiguardian</groupId>
+                <artifactId>apiguardian-api</artifactId>
+                <version>${apiguardian.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.zonky.test</groupId>
@@ -800,9 +806,38 @@
                         </executions>
                     </plugin>
                     <plugin>
+                        <!-- Javadoc cannot filter by annotation, so it gets the list of the stable types' source files. -->
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <version>3.1.0</version>
+                        <executions>
+                            <execution>
+                                <id>api-sources</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <exportAntProperties>true</exportAntProperties>
+                                    <target>
+                                        <pathconvert property="api.sources" pathsep="," dirsep="/" setonempty="false">
+                                            <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false">
+                                                <contains text="@API(status = STABLE" />
+                                            </fileset>
+                                            <map from="${project.build.sourceDirectory}/" to="" />
+                                        </pathconvert>
+                                        <!-- An empty list would mean every file. -->
+                                        <property name="api.sources" value="none" />
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <version>3.12.0</version>
                         <configuration>
+                            <sourceFileIncludes>${api.sources}</sourceFileIncludes>
+                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
                             <doclint>all,-missing</doclint>
                             <quiet>true</quiet>
                             <!-- On the class path: two jars for mail share their packages. -->

@@ -1,6 +1,11 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** Why an order was cancelled. */
+@API(status = STABLE)
 public enum CancellationReason {
     UNKNOWN_USER,
     INSUFFICIENT_CREDIT,

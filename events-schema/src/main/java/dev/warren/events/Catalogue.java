@@ -1,5 +1,7 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.events.NotificationEvent.NotificationFailed;
 import dev.warren.events.NotificationEvent.NotificationSent;
 import dev.warren.events.OrderEvent.OrderCancelled;
@@ -25,9 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Every event there is, and every request: its wire name, its record, its JSON and its schema. Thread-safe; nothing here blocks. */
+@API(status = STABLE)
 public final class Catalogue {
 
     private static final EventTypes<Event> EVENTS = new EventTypes<>(List.of(

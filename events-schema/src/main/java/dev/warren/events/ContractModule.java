@@ -1,5 +1,7 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -17,6 +19,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /**
@@ -24,6 +27,7 @@ import org.joda.money.Money;
  * else its text form. A value that breaks the contract is a {@code JsonMappingException} whose original message is the
  * rule and the actual value. Mappers stay thread-safe; a module may be registered with any number of them.
  */
+@API(status = STABLE)
 public final class ContractModule extends SimpleModule {
 
     private ContractModule(String name, boolean exactDecimals) {

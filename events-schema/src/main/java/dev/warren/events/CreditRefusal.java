@@ -1,6 +1,11 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** Why no credit was reserved for an order. */
+@API(status = STABLE)
 public enum CreditRefusal {
     UNKNOWN_USER,
     INSUFFICIENT_CREDIT,

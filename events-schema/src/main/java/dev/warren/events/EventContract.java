@@ -1,12 +1,16 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.requests.Request;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.apiguardian.api.API;
 
 /** The events of this system as the runtime needs to know them. Only who has {@code messaging} on the class path can use it. */
+@API(status = STABLE)
 public final class EventContract {
 
     /** Of services that hear and say no personal data. */

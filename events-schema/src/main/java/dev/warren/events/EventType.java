@@ -1,6 +1,9 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.net.URI;
+import org.apiguardian.api.API;
 
 /**
  * One line of the catalogue: how an event is called on the wire and where it goes.
@@ -11,6 +14,7 @@ import java.net.URI;
  * @param dataSchema the {@code $id} of its JSON Schema, for example {@code urn:warren:schema:order.placed.v1}
  * @param personal whether it holds personal data: such events never enter the journal
  */
+@API(status = STABLE)
 public record EventType(String name, Class<?> eventClass, String exchange, URI dataSchema, boolean personal) {
 
     static EventType of(String name, Class<?> eventClass) {

@@ -1,10 +1,15 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A message that is no JSON or breaks its event's rules. Permanent: trying again cannot help, so the message is
  * dead-lettered; an operator corrects and redrives it, or discards it. It shows no name and no address, and has no cause
  * that would.
  */
+@API(status = STABLE)
 public final class InvalidEventException extends RuntimeException {
 
     private final String type;

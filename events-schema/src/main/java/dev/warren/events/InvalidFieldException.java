@@ -1,10 +1,15 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A value that the contract forbids, refused when a record is made. Its message names the field, the rule and the
  * actual value (personal data excepted): correct the value and try again. While an event is read it becomes an
  * {@link InvalidEventException}; over HTTP it is the caller's mistake.
  */
+@API(status = STABLE)
 public final class InvalidFieldException extends IllegalArgumentException {
 
     private final String field;

@@ -1,9 +1,13 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /** What notification-service says. */
+@API(status = STABLE)
 public sealed interface NotificationEvent extends Event {
 
     NotificationId notificationId();

@@ -1,6 +1,11 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** Why a user could not be told. */
+@API(status = STABLE)
 public enum NotificationFailure {
     NO_ADDRESS,
     UNKNOWN_USER,

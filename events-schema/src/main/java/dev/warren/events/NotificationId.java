@@ -1,9 +1,13 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies a notification. Ordered as its text, which is also PostgreSQL's order of {@code uuid}. */
+@API(status = STABLE)
 public record NotificationId(UUID value) implements Comparable<NotificationId> {
 
     // UUIDv7 (RFC 9562, 5.7): 48 bits of time, the version, 12 random bits; the variant, 62 random bits.

@@ -1,12 +1,16 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /** What order-service says. */
+@API(status = STABLE)
 public sealed interface OrderEvent extends Event {
 
     OrderId orderId();

@@ -1,6 +1,9 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
@@ -9,6 +12,7 @@ import org.joda.money.Money;
  *
  * @param taxRate for information only: it is part of no price and no total
  */
+@API(status = STABLE)
 public record OrderItem(String sku, int quantity, Money unitPrice, TaxRate taxRate) {
 
     public OrderItem {

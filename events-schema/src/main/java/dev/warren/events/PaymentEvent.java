@@ -1,10 +1,14 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /** What payment-service says. */
+@API(status = STABLE)
 public sealed interface PaymentEvent extends Event
         permits PaymentEvent.PaymentCaptured, PaymentEvent.PaymentDeclined, PaymentEvent.PaymentRefunded, PaymentStep {
 

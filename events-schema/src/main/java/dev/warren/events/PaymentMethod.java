@@ -1,6 +1,9 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Locale;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param token in the words of the payment provider, in lower case
  * @param exactToken the same with its capitals; null if it has none
  */
+@API(status = STABLE)
 public record PaymentMethod(
         Kind kind, String token, @Nullable String exactToken) {
 

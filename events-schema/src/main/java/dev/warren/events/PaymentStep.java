@@ -1,9 +1,13 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /** What happens to a payment between and after its answers to the order: waits, refunds by operators, disputes. */
+@API(status = STABLE)
 public sealed interface PaymentStep extends PaymentEvent {
 
     /** What the customer has to do. */

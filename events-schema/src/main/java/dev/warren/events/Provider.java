@@ -1,11 +1,15 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /** Who takes the money, and which amounts they take: an order that could not be paid is not placed. */
+@API(status = STABLE)
 public enum Provider {
     SIMULATED,
     STRIPE;

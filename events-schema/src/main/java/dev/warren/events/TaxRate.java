@@ -1,13 +1,17 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A share of a price, from 0 up to but not including 1. Its text form is the decimal on the wire, such as {@code 0.19}; rates are
  * equal if they are written alike.
  */
+@API(status = STABLE)
 public record TaxRate(BigDecimal value) {
 
     private static final Pattern DECIMAL = Pattern.compile("0(\\.[0-9]{1,4})?");

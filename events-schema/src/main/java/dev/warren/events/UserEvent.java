@@ -1,10 +1,14 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /** What user-service says. */
+@API(status = STABLE)
 public sealed interface UserEvent extends Event {
 
     UserId userId();

@@ -1,9 +1,13 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies a user. Ordered as its text, which is also PostgreSQL's order of {@code uuid}. */
+@API(status = STABLE)
 public record UserId(UUID value) implements Comparable<UserId> {
 
     public UserId {

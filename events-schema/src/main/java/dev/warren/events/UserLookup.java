@@ -1,5 +1,8 @@
 package dev.warren.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 import org.joda.money.Money;
 
 /**
@@ -7,6 +10,7 @@ import org.joda.money.Money;
  *
  * @param userId the user it is about
  */
+@API(status = STABLE)
 public record UserLookup(UserId userId) {
 
     public UserLookup {

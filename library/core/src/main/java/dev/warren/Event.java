@@ -1,10 +1,13 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /**
  * On a record: it is an event, called so wherever messages go. The record may be renamed, the name stays. What happened is about the record's
@@ -13,6 +16,7 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@API(status = STABLE)
 public @interface Event {
 
     /** {@code <noun>.<what-happened>.v<major>}, such as {@code order.placed.v1}. */

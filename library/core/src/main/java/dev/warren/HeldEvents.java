@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.broker.Waits;
@@ -15,8 +17,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 
 /** The {@linkplain Event#ordered() ordered} events of a consumer that came before their turn. Methods block on the database; thread-safe. */
+@API(status = STABLE)
 public final class HeldEvents {
 
     /** An event that others wait for, and since when. It is being retried, is a dead letter with this message id, or has not arrived. */

@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
@@ -7,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * Prints the SQL that makes the engine's tables, for whoever lets no service do that: {@code java -cp warren-messaging.jar dev.warren.Tables}. An
  * argument names the version that a database has already.
  */
+@API(status = STABLE)
 public final class Tables {
 
     /** As Flyway's own baseline: it finds nothing left to do, and goes on from there if it is allowed to one day. */

@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * What is published goes out if the transaction is committed, and only then. What is consumed is handled once, in one transaction with all that its
  * handler stores and publishes. Thread-safe.
  */
+@API(status = STABLE)
 public final class Warren implements AutoCloseable {
 
     private final Messaging messaging;

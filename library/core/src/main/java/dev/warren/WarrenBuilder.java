@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
@@ -41,9 +43,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** How a service publishes and consumes; all but {@link #database} and {@link #broker} may be left as it is. */
+@API(status = STABLE)
 public final class WarrenBuilder {
 
     private final Description service;

@@ -1,8 +1,12 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.concurrent.CompletableFuture;
+import org.apiguardian.api.API;
 
 /** The way into a service for its HTTP edge: a command shares batch and transaction with whatever else arrives. */
+@API(status = STABLE)
 public interface Commands<I, S> {
 
     /**

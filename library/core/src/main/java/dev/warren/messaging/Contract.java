@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.net.URI;
 import java.util.Collection;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * The events of a system as the runtime needs to know them. It never looks inside an event. Of an event it knows the newest version
@@ -23,6 +26,7 @@ import java.util.function.Function;
  * @param privacy whose personal data events hold, and how it ends
  * @param aliases wire names by the types that other publishers give their CloudEvents; these need neither a UUID nor a sequence
  */
+@API(status = STABLE)
 public record Contract<E>(
         Set<String> types,
         Function<E, String> type,

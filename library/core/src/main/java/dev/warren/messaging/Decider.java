@@ -1,6 +1,9 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param <I> inputs: events heard, commands, passed deadlines, results of effects; a sealed type
  * @param <F> effects to perform outside the database; a sealed type, or {@link Void} where there are none
  */
+@API(status = STABLE)
 public interface Decider<K extends Comparable<K>, S, I, F> {
 
     /**

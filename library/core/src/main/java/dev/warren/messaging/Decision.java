@@ -1,11 +1,15 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /** The outcome of {@link Decider#decide}: data only, carried out by the runtime. */
+@API(status = STABLE)
 public sealed interface Decision<S, F> {
 
     /**

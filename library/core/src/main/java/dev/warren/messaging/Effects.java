@@ -1,8 +1,12 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Performs effects: calls to the world outside the service's database. */
+@API(status = STABLE)
 public interface Effects<I, F> {
 
     /**

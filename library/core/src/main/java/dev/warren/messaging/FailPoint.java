@@ -1,11 +1,15 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.util.EnumSet;
+import org.apiguardian.api.API;
 
 /**
  * Named places at which a test can halt the process as a crash would, by the system property {@code warren.fail-point}: the name
  * of the point, optionally {@code :n} for the n-th time it is reached. Without the property a point does nothing.
  */
+@API(status = INTERNAL)
 public enum FailPoint {
     BEFORE_COMMIT,
     /** Committed, not acknowledged, not published. */

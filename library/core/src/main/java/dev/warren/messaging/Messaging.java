@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -53,6 +55,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Broker and database need not be up: the service starts, says what it waits for, and goes on when they are there.
  */
+@API(status = STABLE)
 public final class Messaging implements AutoCloseable {
 
     /** The records of all settings of the runtime, whatever it runs in. */

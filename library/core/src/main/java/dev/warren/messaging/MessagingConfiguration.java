@@ -1,12 +1,16 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.encoding.Encodings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 @Setting.Group(name = "messaging", meaning = "Settings of the runtime, under `messaging`.")
+@API(status = INTERNAL)
 public record MessagingConfiguration(
         @Setting(usual = "256", meaning = "the most inputs decided about in one transaction, 1 to 10,000")
         int batchSize,

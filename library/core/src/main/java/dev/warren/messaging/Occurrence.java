@@ -1,7 +1,10 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param handledAt when it was handled, or said, here: the time of the batch
  * @param traceId 32 hexadecimal digits
  */
+@API(status = STABLE)
 public record Occurrence<K>(
         K key,
         Direction direction,

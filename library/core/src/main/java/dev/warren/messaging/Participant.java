@@ -1,8 +1,11 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * A service as the broker sees it; every name of its exchanges and queues follows from here.
@@ -14,6 +17,7 @@ import java.util.TreeSet;
  * @param readsJournal whether it may read what all have said
  * @param catchesUp whether it learns from history: see {@link #catchingUp}
  */
+@API(status = STABLE)
 public record Participant(
         String name, String noun, Set<String> hears, Set<String> answers, boolean readsJournal, boolean catchesUp) {
 

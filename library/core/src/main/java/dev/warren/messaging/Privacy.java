@@ -1,7 +1,10 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * What the runtime needs to know of the events of a system to forget somebody: whose personal data they hold is their subject.
@@ -10,6 +13,7 @@ import java.util.Set;
  *     it never does
  * @param impersonal the types that hold no personal data; a message of any other type, known or not, may
  */
+@API(status = STABLE)
 public record Privacy(Optional<String> erasedBy, Set<String> impersonal) {
 
     public static final Privacy NONE = new Privacy(Optional.empty(), Set.of());

@@ -1,9 +1,12 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * How often a message that fails is tried again, and after what pauses, before it is a dead letter. Immutable.
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
  * Retries forAnHour = Retries.times(5, Rung.SECOND).then(60, Rung.MINUTE);
  * }
  */
+@API(status = STABLE)
 public final class Retries {
 
     /** The first failure makes a dead letter. */

@@ -1,8 +1,12 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** The retry ladder: where a message waits before it is tried again. Each rung is a queue, and waiting is the queue's time to live. */
+@API(status = STABLE)
 public enum Rung {
     SECOND("1s", Duration.ofSeconds(1)),
     TEN_SECONDS("10s", Duration.ofSeconds(10)),

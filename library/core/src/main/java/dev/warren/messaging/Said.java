@@ -1,6 +1,9 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
+import org.apiguardian.api.API;
 
 /**
  * An event that an aggregate says.
@@ -12,6 +15,7 @@ import java.time.Instant;
  * @param sequence the aggregate's version: 1 for its first event, then without a gap
  * @param at when it happened, in whole milliseconds
  */
+@API(status = STABLE)
 public record Said(Object event, long sequence, Instant at) {
 
     public Said {

@@ -1,10 +1,13 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /**
  * On a component of a record: it is a setting, called as the component in kebab-case, below the name of the record's {@link Group}. Adapters bind
@@ -13,6 +16,7 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
+@API(status = INTERNAL)
 public @interface Setting {
 
     /** What holds where nobody sets it, as it is written in a configuration; empty for nothing. */

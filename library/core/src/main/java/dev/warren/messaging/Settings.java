@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -8,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Makes settings records of what a configuration says, and checks its values, with messages that name the key, the bounds and the value. */
+@API(status = INTERNAL)
 public final class Settings {
 
     private record Unit(String name, Duration length) {}

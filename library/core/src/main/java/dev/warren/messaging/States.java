@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -7,12 +9,14 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a service stores its aggregates. Every method runs on the runtime's one writing thread, with one statement per table
  * whatever the number of rows, and leaves transactions to its caller.
  */
+@API(status = STABLE)
 public interface States<K, S, I> {
 
     /**

@@ -1,5 +1,7 @@
 package dev.warren.messaging;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
@@ -9,12 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A peer that cannot prove by TLS who it is, or does not believe who we are. Says which peer, what is wrong and what to do; trying again helps
  * once that is done.
  */
+@API(status = INTERNAL)
 public final class UntrustedPeerException extends IOException {
 
     private static final int DEEPEST = 20;

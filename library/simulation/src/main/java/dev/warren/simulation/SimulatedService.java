@@ -1,5 +1,7 @@
 package dev.warren.simulation;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
@@ -19,9 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A service in a {@link Simulation}, with its states in memory: set up before the world settles, looked at afterwards. */
+@API(status = STABLE)
 public final class SimulatedService<K extends Comparable<K>, S, I, F> {
 
     private final World world;

@@ -1,5 +1,7 @@
 package dev.warren.simulation;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 
 /**
  * Your deciders on the engine's own code, in one thread and in simulated time, while processes crash at every boundary, messages come twice, late
@@ -31,6 +34,7 @@ import java.util.stream.LongStream;
  *
  * A seed gives the same world again, as long as the scenario has no chance and no clock of its own.
  */
+@API(status = STABLE)
 public final class Simulation {
 
     private static final String SEED = "warren.world";

@@ -1,5 +1,7 @@
 package dev.warren.simulation;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Said;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *         .expectEvents(new TripCancelled(id));
  * }
  */
+@API(status = STABLE)
 public final class Story<S, I, F> {
 
     /** The time at which every story begins. */

@@ -1,5 +1,7 @@
 package dev.warren.spring;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
@@ -12,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -23,6 +26,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Publishes events in the transactions of the application. It consumes them from when all beans are there, which is after the application's own migrations,
  * until no request is served any more. Thread-safe.
  */
+@API(status = STABLE)
 public final class WarrenTemplate implements SmartLifecycle {
 
     /** Begins before the web server, whose requests publish events, and ends after it. */

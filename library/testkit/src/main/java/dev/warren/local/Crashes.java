@@ -1,12 +1,16 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
 /** Runs a program of the test's class path, again and again, and has it die as by {@code kill -9} at each boundary of the engine. */
+@API(status = STABLE)
 public final class Crashes {
 
     /** Around the caller's commit, in the relay, and around the commit of a handler. */

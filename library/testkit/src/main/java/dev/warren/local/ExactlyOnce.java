@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 
 /**
  * Checks by a service's own tables that each cause has had one effect, and nothing else has:
@@ -16,6 +19,7 @@ import javax.sql.DataSource;
  * ExactlyOnce.each(shop, "select id from orders").hasLedTo(dispatch, "select order_id from parcels", Duration.ofMinutes(1));
  * }
  */
+@API(status = STABLE)
 public final class ExactlyOnce {
 
     /** For duplicates that the broker has and the consumer has not got yet. */

@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,8 +9,10 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Folders as a whole. */
+@API(status = INTERNAL)
 public final class Folders {
     private Folders() {}
 

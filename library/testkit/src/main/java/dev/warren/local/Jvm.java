@@ -1,11 +1,15 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Command lines for another JVM of the JDK that this one runs on. */
+@API(status = INTERNAL)
 public final class Jvm {
 
     public static final String JAVA =

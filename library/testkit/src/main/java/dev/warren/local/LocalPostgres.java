@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * started it; its data outlives it. The programs are run directly: embedded-postgres would stop the server with its JVM and
  * switches {@code fsync} off. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class LocalPostgres implements AutoCloseable {
     /** A number that nobody else takes. */
     private static final long ONE_AT_A_TIME = 0x57415252454eL;

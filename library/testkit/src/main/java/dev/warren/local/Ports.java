@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -7,8 +9,10 @@ import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** TCP ports on the loopback address. */
+@API(status = INTERNAL)
 public final class Ports {
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
 

@@ -1,16 +1,20 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A service's classes as a JVM has loaded them (a dynamic CDS archive, JEP 350): with it a start takes half the time. It lies with what Maven
  * built and serves every copy of that. A JVM that finds it missing or unfit starts without it.
  */
+@API(status = INTERNAL)
 public final class StartupArchive {
     private StartupArchive() {}
 

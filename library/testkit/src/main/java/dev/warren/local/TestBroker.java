@@ -1,9 +1,12 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +21,7 @@ import org.testcontainers.utility.DockerImageName;
  *
  * @param endsWithUs whether it was started by this JVM and ends with it
  */
+@API(status = STABLE)
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
     private static final DockerImageName IMAGE = DockerImageName.parse("rabbitmq:4-management");

@@ -1,10 +1,13 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner makes them
  * @param password of both
  */
+@API(status = STABLE)
 public record TestDatabase(String name, String jdbcUrl, String user, String owner, String password) {
     private static final AtomicInteger NEXT = new AtomicInteger();
     private static @Nullable LocalPostgres ofThisJvm;

@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -16,11 +18,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import org.apiguardian.api.API;
 
 /**
  * A real broker and a real database of its own for a service of a test, and a neighbour who speaks to it, hears it and looks behind its back. To be
  * extended by what the neighbour of a service says. Each call blocks.
  */
+@API(status = INTERNAL)
 public class TestSurroundings implements AutoCloseable {
 
     private final TestVhost vhost = TestBroker.freshVhost();

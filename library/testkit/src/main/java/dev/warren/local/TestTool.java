@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Assumptions;
 
 /** A program of the machine that some tests cannot do without, because nothing else behaves as it does. */
+@API(status = INTERNAL)
 public enum TestTool {
     /** For the tests that stop and start a broker of their own; the others may use another. */
     RABBITMQ(List.of("rabbitmq-server"), "rabbitmq-server") {

@@ -1,8 +1,12 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.net.URI;
+import org.apiguardian.api.API;
 
 /** A vhost of its own for one test class, on the broker of this JVM. It is deleted when the JVM ends. Immutable. */
+@API(status = STABLE)
 public record TestVhost(String name, TestBroker broker) implements AutoCloseable {
 
     public String host() {

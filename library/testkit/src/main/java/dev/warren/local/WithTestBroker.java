@@ -1,5 +1,7 @@
 package dev.warren.local;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Runs a Maven build with all its tests, with what they need of the machine: programs, which are installed when they are missing
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
  * leaves out the tests that need it; where {@code CI} is true, it is a failure. With the system property {@code
  * warren.test.broker-only=true}, the broker is the only program that it looks for.
  */
+@API(status = INTERNAL)
 public final class WithTestBroker {
     private static final Duration CHILD_STOPS = Duration.ofSeconds(30);
     private static final String BROKER = "WARREN_TEST_AMQP_URI";

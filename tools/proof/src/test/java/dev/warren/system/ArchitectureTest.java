@@ -9,6 +9,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -20,15 +21,21 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
+import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.text.DecimalFormat;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.text.SimpleDateFormat;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import org.junit.jupiter.api.Test;
@@ -99,6 +106,15 @@ class ArchitectureTest {
     static final ArchRule no_packages_go_in_a_circle =
             slices().assignedFrom(new PackageBelowTheEntrance()).should().beFreeOfCycles();
 
+    /** This reads sources, because some library modules, such as the Spring Boot starter, are not on this class path. */
+    @Test
+    void every_public_type_of_a_library_is_marked_stable_or_internal() throws IOException {
+        assertThat(librarySources("(?m)^public "))
+                .isNotEmpty()
+                .as("public types need @API(status = STABLE) or @API(status = INTERNAL)")
+                .isSubsetOf(librarySources("(?m)^@API\\(status = (STABLE|INTERNAL)\\b"));
+    }
+
     /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
     @Test
     void the_packages_of_the_tools_and_their_tests_are_free_of_cycles() {
@@ -106,6 +122,19 @@ class ArchitectureTest {
                 .should()
                 .beFreeOfCycles()
                 .check(new ClassFileImporter().importPackages("dev.warren.system"));
+    }
+
+    /** Returns the main source files of the published modules that contain a match of the pattern. */
+    private static List<Path> librarySources(String regex) throws IOException {
+        var pattern = Pattern.compile(regex);
+        var matching = new ArrayList<Path>();
+        for (Path file : Sources.ofProduct()) {
+            boolean isPublished = file.startsWith("../../library") || file.startsWith("../../events-schema");
+            if (isPublished && pattern.matcher(Files.readString(file)).find()) {
+                matching.add(file);
+            }
+        }
+        return matching;
     }
 
     /** {@link Messaging} is the entrance to the runtime: it stands among the words that everybody uses, and looks down on everything. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.MessagingConfiguration;
@@ -27,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@link ServiceRuntime} gives it a broker and a thread; whoever has neither drives it round by round. Deliveries and commands may come on any
  * thread; rounds are for one thread at a time.
  */
+@API(status = INTERNAL)
 public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements CatchUp.Handler {
 
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);

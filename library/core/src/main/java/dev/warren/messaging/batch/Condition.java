@@ -1,8 +1,11 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.outbox.Outbox.Backlog;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param congestion why what the effects call keeps messages waiting, or null
  * @param capacity messages in the outbox beyond which commands are refused
  */
+@API(status = INTERNAL)
 public record Condition(
         @Nullable String database,
         @Nullable String listening,

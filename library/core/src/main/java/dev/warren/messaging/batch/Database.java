@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
@@ -9,8 +11,10 @@ import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Publishing;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import org.apiguardian.api.API;
 
 /** The service's database and the runtime's own tables in it. */
+@API(status = INTERNAL)
 public record Database(
         Transactions transactions, Inbox inbox, Outbox outbox, Suspects suspects, Publishing publishing) {
 

@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -33,9 +35,11 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A running service: two supervised connections, a listener, the batch loop and the relay, started and stopped together. */
+@API(status = INTERNAL)
 public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** A call that takes longer is made again with its key after the next start. */

@@ -1,9 +1,13 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apiguardian.api.API;
 
 /** Waiting times between attempts: doubled each time up to a limit, with jitter so that instances do not march in step. */
+@API(status = INTERNAL)
 public final class Backoff {
 
     private final Duration first;

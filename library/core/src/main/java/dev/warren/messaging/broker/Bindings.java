@@ -1,5 +1,7 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Channel;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a participant's queue bound to everything it hears. Binding again is harmless and always done; what was missing can
  * only be told, and counted, where the management API is configured.
  */
+@API(status = INTERNAL)
 public final class Bindings implements Upkeep {
 
     private static final Logger log = LoggerFactory.getLogger(Bindings.class);

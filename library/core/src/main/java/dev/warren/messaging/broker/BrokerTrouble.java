@@ -1,11 +1,15 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.database.Failures;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Why something on the broker did not go. */
+@API(status = INTERNAL)
 public final class BrokerTrouble {
 
     private static final String RIGHTS =

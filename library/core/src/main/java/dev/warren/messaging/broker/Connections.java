@@ -1,5 +1,7 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -18,12 +20,14 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Connections whose memory is bounded whatever waits in the queues that they consume: bodies above {@link MessageSize#LARGEST_BODY} come as their
  * first part, and large ones together take no more than {@link MessageSize#room()}.
  */
+@API(status = INTERNAL)
 public final class Connections {
 
     private Connections() {}

@@ -1,13 +1,17 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The headers of a message, which its sender may have left out, and each of which may be of any type. */
+@API(status = INTERNAL)
 public final class Headers {
 
     private Headers() {}

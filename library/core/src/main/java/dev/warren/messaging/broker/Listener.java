@@ -1,5 +1,7 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import java.io.IOException;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * Consumes a queue for as long as the service lives, again after every lost connection, with a bounded number of unacknowledged deliveries.
  * Before it consumes, and regularly while it does, it looks after its {@link Upkeep}; what is missing is reported and waited for.
  */
+@API(status = INTERNAL)
 public final class Listener implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.impl.Frame;
@@ -12,9 +14,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** How large a message may be, the same for whoever says, carries and hears it. */
+@API(status = INTERNAL)
 public final class MessageSize {
 
     /** Bytes of a body: 16 MiB, what RabbitMQ takes from version 4 on unless it is told otherwise. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -12,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * How many messages lie ready in some queues, looked at every five seconds on a thread and a channel of its own, so that whoever asks waits
  * for nobody. What cannot be seen is unknown, not zero.
  */
+@API(status = INTERNAL)
 public final class QueueDepths implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(QueueDepths.class);

@@ -1,12 +1,16 @@
 package dev.warren.messaging.broker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 
 /** Threads that go on until they are interrupted, and how they wait for things that happen once. */
+@API(status = INTERNAL)
 public final class Waits {
 
     private Waits() {}

@@ -1,5 +1,7 @@
 package dev.warren.messaging.database;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.UntrustedPeerException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
@@ -8,9 +10,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.postgresql.util.PSQLException;
 
 /** What a database error means for the batch that met it. */
+@API(status = INTERNAL)
 public enum Failures {
     /** The database is away, refuses work, or is not what the service needs: the same batch again, when it is back. */
     OUTAGE,

@@ -1,10 +1,13 @@
 package dev.warren.messaging.database;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.NullUnmarked;
  * asks knows which columns may be.
  */
 @NullUnmarked
+@API(status = STABLE)
 public record Row(ResultSet columns) {
 
     public UUID id(String column) throws SQLException {

@@ -1,5 +1,7 @@
 package dev.warren.messaging.database;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 
@@ -19,6 +22,7 @@ import org.postgresql.PGStatement;
  * Statements, each with its values in their order: what JDBC takes, and instants, constants by their name, bytes without a further copy, and
  * {@link Values arrays}. Stateless, and blocks on the database.
  */
+@API(status = STABLE)
 public final class Sql {
 
     private static final int FROM_THE_FIRST_TIME_ON = -1;

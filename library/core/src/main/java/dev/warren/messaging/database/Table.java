@@ -2,6 +2,7 @@ package dev.warren.messaging.database;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.States.Change;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 
 /**
  * A table whose rows are written many at a time, with one statement whatever their number. Every method blocks on the database. Immutable.
@@ -25,6 +27,7 @@ import javax.sql.DataSource;
  *         column("points", "bigint", Points::points));
  * }</pre>
  */
+@API(status = STABLE)
 public final class Table<T> {
 
     /** Made by {@link #column} and {@link #fixed}. */

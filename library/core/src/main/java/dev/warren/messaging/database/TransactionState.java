@@ -1,15 +1,18 @@
 package dev.warren.messaging.database;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.postgresql.core.TransactionState.FAILED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.apiguardian.api.API;
 import org.postgresql.core.BaseConnection;
 
 /**
  * Detects a transaction that PostgreSQL has aborted. After a failed statement the server answers {@code COMMIT} with a
  * rollback, and the JDBC driver reports that as success.
  */
+@API(status = INTERNAL)
 public final class TransactionState {
 
     /** PostgreSQL's {@code in_failed_sql_transaction}. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -7,9 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** What people did about dead letters: written with the deed, in its transaction, and never changed. */
+@API(status = STABLE)
 public final class Audit {
 
     private Audit() {}

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
@@ -11,6 +13,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param body of a large one the first part, unless it is to be changed or sent back
  * @param bodySize bytes of the body as it is stored
  */
+@API(status = STABLE)
 public record DeadLetter(
         UUID id,
         String messageId,

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Privacy;
@@ -30,6 +32,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * transaction together with its audit row; a message that is redriven leaves through the outbox, under its own id, so the inbox
  * still holds. Methods block on the database and throw {@link SQLException} when it is away; thread-safe.
  */
+@API(status = STABLE)
 public final class DeadLetters implements AutoCloseable {
 
     /**

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A correction of a dead letter; what is empty stays as it is.
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param type goes into the property and the header {@code cloudEvents:type}
  * @param headers to set, or to remove where the value is null
  */
+@API(status = STABLE)
 public record Edit(
         int version,
         Optional<byte[]> body,

@@ -1,12 +1,16 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Which dead letters; an empty part admits all.
  *
  * @param reason a part of it, in any case of letters
  */
+@API(status = STABLE)
 public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, Optional<String> reason) {
 
     /** All that wait for somebody to decide. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
@@ -14,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 
 /**
  * What a redrive would lead to, as things are now.
@@ -21,6 +24,7 @@ import javax.sql.DataSource;
  * @param matching how many parked letters were tried
  * @param failing how many would fail again, by reason
  */
+@API(status = STABLE)
 public record Forecast(long matching, Map<String, Long> failing) {
 
     /** Handles letters with the service's own code and rolls it back. */

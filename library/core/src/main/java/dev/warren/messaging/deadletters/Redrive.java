@@ -1,7 +1,10 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param handled how many of them are known to be handled
  * @param outcome how it ended, for people; null while it runs
  */
+@API(status = STABLE)
 public record Redrive(
         UUID id,
         String byWhom,

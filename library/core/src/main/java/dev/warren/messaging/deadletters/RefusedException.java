@@ -1,6 +1,11 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** Something that cannot be done about a dead letter as it is now; nothing was changed. The message says what to do instead. */
+@API(status = STABLE)
 public final class RefusedException extends RuntimeException {
 
     public enum Reason {

@@ -1,5 +1,7 @@
 package dev.warren.messaging.effects;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.time.OnwardClock;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * last {@value #WINDOW} calls (and no fewer than {@value #LEAST}) met an outage; then nobody calls, but for a single probe once per
  * interval, and the first probe that is answered makes it up again. Says so once each way. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class Dependency {
 
     private static final Logger log = LoggerFactory.getLogger(Dependency.class);

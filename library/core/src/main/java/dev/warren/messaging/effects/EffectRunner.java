@@ -1,5 +1,7 @@
 package dev.warren.messaging.effects;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessagingConfiguration;
@@ -22,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,7 @@ import org.slf4j.MDC;
  * Performs effects on threads of their own, a bounded number at a time, in the order in which they were asked for, as long as their dependency is
  * up. An effect that is equal to one already under way or waiting is not started again. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class EffectRunner<I, F> {
 
     private static final Logger log = LoggerFactory.getLogger(EffectRunner.class);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.encoding;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonToken;
@@ -9,11 +11,13 @@ import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import org.apiguardian.api.API;
 
 /**
  * CBOR (RFC 8949) with the values of JSON; it needs no schema. Token by token, so that a field that is there twice or a value after the end
  * reaches whoever reads the JSON, and is refused as it is there.
  */
+@API(status = INTERNAL)
 public final class Cbor implements Encoding {
 
     public static final String MEDIA_TYPE = "application/cbor";

@@ -1,5 +1,7 @@
 package dev.warren.messaging.encoding;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import java.util.List;
 import java.util.Locale;
@@ -7,9 +9,11 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The encodings beside JSON that this process has. None is loaded while everything is JSON. Thread-safe. */
+@API(status = INTERNAL)
 public final class Encodings {
 
     public static final String JSON = "application/json";

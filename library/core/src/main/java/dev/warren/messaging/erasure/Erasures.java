@@ -1,5 +1,7 @@
 package dev.warren.messaging.erasure;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Stateless; the caller owns the transaction.
  */
+@API(status = INTERNAL)
 public record Erasures(Privacy privacy) {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");

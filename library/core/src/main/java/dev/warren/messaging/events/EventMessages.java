@@ -1,5 +1,7 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
@@ -20,12 +22,14 @@ import java.util.HashMap;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns events into messages and deliveries into events: CloudEvents 1.0, said in binary content mode, attributes as headers with the
  * prefix of the CloudEvents AMQP binding, and heard in {@linkplain ReceivedEvents every mode}. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class EventMessages<E> {
 
     private static final String PREFIX = ReceivedEvents.PREFIX;

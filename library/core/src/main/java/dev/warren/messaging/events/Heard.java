@@ -1,7 +1,10 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.time.Instant;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the version of the aggregate that said it
  * @param at when it happened, as its sender says; null if it does not
  */
+@API(status = INTERNAL)
 public record Heard(
         UUID id,
         String type,

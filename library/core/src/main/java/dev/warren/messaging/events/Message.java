@@ -1,15 +1,19 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import io.opentelemetry.api.trace.SpanContext;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * A message ready to be published.
  *
  * @param id the key of its outbox row
  */
+@API(status = INTERNAL)
 public record Message(UUID id, String exchange, String routingKey, BasicProperties properties, byte[] body) {
 
     /** The same as said because of something that a run tells again. */

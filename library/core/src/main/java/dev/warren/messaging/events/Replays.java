@@ -1,13 +1,17 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The mark of a message that is told again: a header with the name of the run that does so. What is said because of such a message carries
  * the mark on, so that nobody further down takes history for news. Pure.
  */
+@API(status = INTERNAL)
 public final class Replays {
 
     /** The header; its value names the run. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import io.opentelemetry.api.baggage.Baggage;
@@ -20,9 +22,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of traces as the headers {@code traceparent}, {@code tracestate} (W3C Trace Context, level 1) and {@code baggage} (W3C Baggage) carry them. */
+@API(status = INTERNAL)
 public final class Traces {
 
     /** The header of messages, and of requests over HTTP. */

@@ -1,6 +1,11 @@
 package dev.warren.messaging.events;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import org.apiguardian.api.API;
+
 /** A delivery that is no event this participant can read. Permanent: the message is parked with this reason, and no attempt is wasted on it. */
+@API(status = INTERNAL)
 public final class UnreadableMessageException extends RuntimeException {
 
     public UnreadableMessageException(String message) {

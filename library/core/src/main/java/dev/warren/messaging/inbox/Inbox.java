@@ -1,5 +1,7 @@
 package dev.warren.messaging.inbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,12 +10,14 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * The idempotent receiver: a message id is in the table exactly when the message's effect is committed.
  *
  * <p>Stateless; the caller owns the transaction.
  */
+@API(status = INTERNAL)
 public class Inbox {
 
     /** The ids go in sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */

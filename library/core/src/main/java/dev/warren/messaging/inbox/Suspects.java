@@ -1,5 +1,7 @@
 package dev.warren.messaging.inbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
@@ -7,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * Messages that came back so often that handling them may be what kills the process. Each is handled alone, and the attempt is
@@ -14,6 +17,7 @@ import java.util.UUID;
  *
  * <p>Stateless; the caller commits each attempt before it is made.
  */
+@API(status = INTERNAL)
 public class Suspects {
 
     /** Restarts and lost connections bring healthy messages back too, but hardly this often. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.journal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>What a relay published twice is given once, if no more than {@value #REMEMBERED} other messages are between the two. That holds
  * across readers, too: one that begins within the journal first reads the ids of as many entries before. One that begins at a time does not.
  */
+@API(status = INTERNAL)
 public final class JournalReader implements AutoCloseable {
 
     /** Some 5 MB; read in a second or two. */

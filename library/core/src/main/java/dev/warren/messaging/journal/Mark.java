@@ -1,5 +1,8 @@
 package dev.warren.messaging.journal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,4 +10,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id of the message; null if it has none
  */
+@API(status = INTERNAL)
 public record Mark(long offset, @Nullable String id) {}

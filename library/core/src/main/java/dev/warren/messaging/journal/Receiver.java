@@ -1,6 +1,11 @@
 package dev.warren.messaging.journal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import org.apiguardian.api.API;
+
 /** What becomes of what is read. Called on the reader's thread, in order. */
+@API(status = INTERNAL)
 public interface Receiver {
 
     /**

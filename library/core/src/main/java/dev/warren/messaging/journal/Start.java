@@ -1,10 +1,14 @@
 package dev.warren.messaging.journal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.time.Instant;
 import java.util.Date;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Where to begin in the journal. */
+@API(status = INTERNAL)
 public sealed interface Start {
 
     /** With the first entry that is kept. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.migrations;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import java.sql.SQLException;
@@ -10,12 +12,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.flywaydb.core.Flyway;
 
 /**
  * Brings the tables up to date: the runtime's own, then the service's, each with a history of its own. The owner makes them, or without one
  * whoever uses them, over connections that live no longer than that and may take hours. Others work with the tables meanwhile.
  */
+@API(status = INTERNAL)
 public final class Migrations {
 
     /** Scripts, and the table that says which of them have run. */

@@ -1,15 +1,19 @@
 package dev.warren.messaging.migrations;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 import jdk.net.ExtendedSocketOptions;
+import org.apiguardian.api.API;
 
 /**
  * Made by the driver for connections that wait for an answer as long as it takes: a server that has vanished is found out within half a minute,
  * not after the two hours that are usual.
  */
+@API(status = INTERNAL)
 public final class WatchedSockets extends SocketFactory {
 
     private static final int SECONDS_OF_SILENCE = 10;

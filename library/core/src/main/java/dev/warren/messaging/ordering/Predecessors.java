@@ -1,5 +1,7 @@
 package dev.warren.messaging.ordering;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
@@ -15,11 +17,13 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The header in which an event names the last one of each type that was committed before it about the same subject, oldest first. Numbers would
  * not do: a consumer of some of the types could not tell a gap from an event that is not for it.
  */
+@API(status = INTERNAL)
 public final class Predecessors {
 
     /** An event after so long a silence about its subject names none. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.ordering;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -19,11 +21,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Holds events back until their predecessors are handled or discarded, and then sends them to the service's queue again. Stateless; the caller
  * owns the transaction, which reads what is committed.
  */
+@API(status = INTERNAL)
 public record Turns(Participant participant) {
 
     /** For so long every inbox remembers. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.ConfirmListener;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.tracing.Tracing;
@@ -14,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 
 /**
  * The messages of one channel between publish and confirm, by publish sequence number. Numbers start again on every channel, so a
@@ -21,6 +24,7 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>One thread publishes; the connection's thread confirms and returns. A return comes before the confirm of the same message.
  */
+@API(status = INTERNAL)
 public final class Flight implements ConfirmListener {
 
     /** Told once per message: sent means confirmed and not returned. */

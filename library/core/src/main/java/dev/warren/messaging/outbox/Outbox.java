@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -14,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Stateless; the caller owns the transaction.
  */
+@API(status = INTERNAL)
 public class Outbox {
 
     /** An event that is said again while it still waits is the same row. */

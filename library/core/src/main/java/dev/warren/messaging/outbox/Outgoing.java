@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
@@ -12,12 +14,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The way out for committed messages, and those that are on it, each once: from the moment one is taken over until its row is deleted, or until
  * it is left to the outbox again. Whoever brings them to the broker extends it. The writing thread is never blocked here. Thread-safe.
  */
+@API(status = INTERNAL)
 public abstract class Outgoing {
 
     private final int capacity;

@@ -1,15 +1,19 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import org.apiguardian.api.API;
 
 /**
  * When any instance of the service could last publish: one row that they share.
  *
  * <p>Stateless; the caller owns the transaction.
  */
+@API(status = INTERNAL)
 public class Publishing {
 
     /** Until when it went well; locks the row. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +45,7 @@ import org.slf4j.LoggerFactory;
  * it has not confirmed under the channel's numbers instead of the journal's, and then drops as many later messages as repetitions, confirmed all
  * the same, as the channel has carried past the journal (rabbitmq-server, pull request 12236).
  */
+@API(status = INTERNAL)
 public final class Relay extends Outgoing implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Relay.class);

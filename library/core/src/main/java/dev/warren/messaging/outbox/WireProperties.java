@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.impl.ContentHeaderPropertyWriter;
 import java.io.ByteArrayInputStream;
@@ -9,11 +11,13 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import org.apiguardian.api.API;
 
 /**
  * Message properties as bytes, in AMQP's own encoding (AMQP 0-9-1, 4.2.6.1), because nothing else keeps every header type that a
  * foreign publisher may have used.
  */
+@API(status = INTERNAL)
 public final class WireProperties {
 
     private static final int WEIGHT_AND_SIZE = Short.BYTES + Long.BYTES;

@@ -1,8 +1,11 @@
 package dev.warren.messaging.registry;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /**
  * An instance as another one knows it from its heartbeats.
@@ -10,6 +13,7 @@ import java.util.UUID;
  * @param routes URI templates of the paths that it answers and not every instance does
  * @param lastSeen when its last heartbeat was heard, by the listener's clock
  */
+@API(status = STABLE)
 public record Instance(
         String service,
         UUID id,

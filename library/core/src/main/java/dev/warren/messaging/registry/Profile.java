@@ -1,9 +1,12 @@
 package dev.warren.messaging.registry;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.Participant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * What an instance tells of itself beside where it is.
@@ -15,6 +18,7 @@ import java.util.TreeSet;
  * @param answers types of requests
  * @param documents links by their kind, {@code openapi} or {@code asyncapi}: URLs, or paths at any edge
  */
+@API(status = STABLE)
 public record Profile(
         boolean ready,
         boolean foreign,

@@ -1,5 +1,7 @@
 package dev.warren.messaging.registry;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
@@ -28,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Announces this instance by heartbeats and keeps a view of all others. Thread-safe. */
+@API(status = STABLE)
 public final class Registry implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Registry.class);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.registry;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Settings;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -8,8 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.apiguardian.api.API;
 
 /** What instances say of themselves. A suspicion, not truth: nothing that must be right rests on it. */
+@API(status = INTERNAL)
 public sealed interface RegistryEvent {
 
     /** The wire names of these events; each has a schema in {@code schemas/} on the class path. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.registry;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.registry.Instance.State;
 import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
 import dev.warren.messaging.registry.RegistryEvent.Left;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * due. So after an outage of the broker, or a pause of this process, the view is stale and not empty, and once it hears again
  * everybody gets a full expiry.
  */
+@API(status = INTERNAL)
 public final class View {
 
     /** More are not listened to, so that nobody can fill the memory. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.replay;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -26,6 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * what lies before the bookmark is handled from the journal, marked as replayed. What is said meanwhile waits in the queue. What comes both
  * ways is handled once, because the inbox knows it; so a catch-up that was cut short, or that another instance does too, just starts over.
  */
+@API(status = INTERNAL)
 public final class CatchUp {
 
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -32,6 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +45,7 @@ import org.slf4j.MDC;
  * with the broker, which gives it to whichever instance is free. Every request is acknowledged, whatever became of it: none comes back
  * but those of an instance that died, and these only until they expire.
  */
+@API(status = INTERNAL)
 public final class Answering implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Answering.class);

@@ -1,12 +1,16 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import java.util.Arrays;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** How a body is written; chosen anew for each message. */
+@API(status = STABLE)
 public enum Format {
     JSON("application/json"),
     CBOR("application/cbor"),

@@ -1,5 +1,7 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -17,8 +19,10 @@ import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.apiguardian.api.API;
 
 /** Reads and writes bodies in every {@link Format}, equally strictly. Thread-safe. */
+@API(status = STABLE)
 public final class Formats {
 
     private static final StreamReadConstraints LIMITS =

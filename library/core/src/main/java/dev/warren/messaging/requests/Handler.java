@@ -1,10 +1,15 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * Answers one kind of request. Called on virtual threads, several at a time. A request may come twice, when an instance died before it had
  * answered: so a handler reads, and changes nothing.
  */
 @FunctionalInterface
+@API(status = STABLE)
 public interface Handler<Q, A> {
 
     /**

@@ -1,10 +1,14 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A request that was not answered, and why. The caller goes on without the answer, or asks again; nothing has changed anywhere. */
+@API(status = STABLE)
 public final class RequestException extends RuntimeException {
 
     /** Why there is no answer. */

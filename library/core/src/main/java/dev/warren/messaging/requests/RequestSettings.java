@@ -1,9 +1,13 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
+import org.apiguardian.api.API;
 
 @Setting.Group(name = "messaging.requests", meaning = "Settings of request/reply, under `messaging.requests`.")
+@API(status = INTERNAL)
 public record RequestSettings(
         @Setting(
                 usual = "1000",

@@ -1,5 +1,7 @@
 package dev.warren.messaging.requests;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -29,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing is stored and nothing repeated: a request lives until its deadline, and when the connection is lost, all that await an
  * answer fail at once, because their reply queue is gone with it.
  */
+@API(status = STABLE)
 public final class Requests implements AutoCloseable {
 
     private final Link link;

@@ -1,10 +1,13 @@
 package dev.warren.messaging.retention;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import org.apiguardian.api.API;
 
 /**
  * Rows that nobody needs once they are old, for the {@link Cleaner}. Where there are beans, a service makes one for each of its own tables.
@@ -15,6 +18,7 @@ import java.time.Instant;
  * @param what the table, or the column that is emptied, for logs and meters
  * @param keep the age up to which a row is left alone
  */
+@API(status = INTERNAL)
 public record AgedRows(String what, String sql, Duration keep) {
 
     /** By place in the table, which is found without an index; in the order of age, so that the planner takes the one there is. */

@@ -1,5 +1,7 @@
 package dev.warren.messaging.retention;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.broker.Waits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * Cleans old rows on a thread of its own, table after table, in transactions small enough to be in nobody's way. A table that cannot
  * be cleaned is logged once and tried again in every round; the others do not wait for it.
  */
+@API(status = INTERNAL)
 public final class Cleaner implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Cleaner.class);

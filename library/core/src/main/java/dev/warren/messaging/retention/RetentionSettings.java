@@ -1,13 +1,17 @@
 package dev.warren.messaging.retention;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 
 @Setting.Group(
         name = "messaging.retention",
         meaning = "How long the runtime's own rows are kept, and how they are cleaned; under `messaging.retention`.")
+@API(status = INTERNAL)
 public record RetentionSettings(
         @Setting(
                 usual = "30d",

@@ -1,5 +1,7 @@
 package dev.warren.messaging.retry;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.ContradictionException;
@@ -20,12 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies of deliveries that could not be handled, addressed to a rung of the retry ladder or to the dead letters. A copy keeps body,
  * properties and message id, so whoever handled it meanwhile skips it; beside them it says why, when and how often it failed.
  */
+@API(status = INTERNAL)
 public final class FailedMessages {
     /** How often handling has failed. */
     public static final String ATTEMPTS = "warren-attempts";

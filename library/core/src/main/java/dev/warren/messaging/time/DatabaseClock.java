@@ -1,5 +1,7 @@
 package dev.warren.messaging.time;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
@@ -12,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Between two looks at the database time passes as the machine counts it, which no change of its clock moves. Before the first look, and in
  * a service without a database, it is the machine's own clock.
  */
+@API(status = INTERNAL)
 public final class DatabaseClock extends Clock implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DatabaseClock.class);

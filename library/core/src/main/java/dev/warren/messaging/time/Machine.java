@@ -1,5 +1,7 @@
 package dev.warren.messaging.time;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.tracing.Tracing;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,11 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
 /**
  * What a service needs of the machine it runs on: time, threads and waiting, and a place to tell what it does. By default the real one, with
  * virtual threads, and a clock that may be another than the system's.
  */
+@API(status = INTERNAL)
 public interface Machine {
 
     Clock clock();

@@ -1,16 +1,20 @@
 package dev.warren.messaging.time;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.apiguardian.api.API;
 
 /**
  * Goes on as another clock does, and stands still where that is set back. For waiting within one process: what is to happen in two seconds would
  * otherwise wait for as long as the clock was set back. Not for times that others read. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class OnwardClock extends Clock {
 
     private final InstantSource clock;

@@ -1,7 +1,10 @@
 package dev.warren.messaging.topology;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class is internal and not thread-safe. Applications call {@code WarrenBuilder.asyncApi()}.
  */
+@API(status = INTERNAL)
 public final class AsyncApi {
 
     private static final String BINDING_VERSION = "0.3.0";

@@ -1,5 +1,7 @@
 package dev.warren.messaging.topology;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * Makes over AMQP what {@link Definitions} would have an administrator import, for a service that has a broker to itself or the right to. What is
  * there stays as it is. Policies cannot be made this way: each queue gets as its own arguments what they would say of it.
  */
+@API(status = INTERNAL)
 public final class Declaration {
 
     private static final Logger log = LoggerFactory.getLogger(Declaration.class);

@@ -1,5 +1,7 @@
 package dev.warren.messaging.topology;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.messaging.Participant;
@@ -8,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * RabbitMQ definitions (management API, {@code /api/definitions}) for a set of participants: exchanges, queues, bindings, policies, and
  * per participant one user with the least rights it needs. Passwords are not part of them. Pure.
  */
+@API(status = INTERNAL)
 public final class Definitions {
 
     /** A stream with every event that may be kept: read by the live feed and by replay. */

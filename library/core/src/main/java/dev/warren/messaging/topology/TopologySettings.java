@@ -1,8 +1,12 @@
 package dev.warren.messaging.topology;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Setting;
+import org.apiguardian.api.API;
 
 @Setting.Group(name = "messaging.topology", meaning = "Who makes exchanges and queues, under `messaging.topology`.")
+@API(status = INTERNAL)
 public record TopologySettings(
         @Setting(
                 usual = "false",

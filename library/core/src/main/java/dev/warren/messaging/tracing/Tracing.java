@@ -1,5 +1,7 @@
 package dev.warren.messaging.tracing;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Message;
@@ -13,6 +15,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A span that nobody records still is a step of its trace, with an id of its own: what goes out always names a valid trace.
  */
+@API(status = INTERNAL)
 public final class Tracing {
 
     /** The business process: an order's id. */

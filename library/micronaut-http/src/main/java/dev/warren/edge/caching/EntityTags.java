@@ -1,5 +1,7 @@
 package dev.warren.edge.caching;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.edge.problem.ProblemException;
 import io.micronaut.http.HttpRequest;
 import java.util.HashSet;
@@ -7,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * The entity tags of a condition.
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
  * @param any whether the condition is {@code *}
  * @param tags as they stand in the header, quotes and {@code W/} included
  */
+@API(status = INTERNAL)
 public record EntityTags(boolean any, Set<String> tags) {
 
     public EntityTags {

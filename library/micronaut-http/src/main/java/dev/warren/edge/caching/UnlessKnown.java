@@ -1,5 +1,7 @@
 package dev.warren.edge.caching;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -7,6 +9,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /** Says of an operation, to readers of the OpenAPI document, that it answers by {@link Conditional}. */
 @Retention(RetentionPolicy.CLASS)
@@ -14,4 +17,5 @@ import java.lang.annotation.Target;
 @Parameter(name = "If-None-Match", in = ParameterIn.HEADER)
 @ApiResponse(responseCode = "200", description = "as it is now; ETag is its version", useReturnTypeSchema = true)
 @ApiResponse(responseCode = "304", description = "the caller has it already")
+@API(status = INTERNAL)
 public @interface UnlessKnown {}

@@ -1,12 +1,16 @@
 package dev.warren.edge.discovery;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.context.annotation.Value;
 import jakarta.inject.Singleton;
 import java.net.URI;
+import org.apiguardian.api.API;
 
 /** Where instances are reached: by HTTPS if this one is, whatever they say of themselves. */
 @Singleton
+@API(status = INTERNAL)
 public final class Addresses {
 
     private final String scheme;

@@ -1,5 +1,7 @@
 package dev.warren.edge.discovery;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.edge.discovery.Balancer.Strategy;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.registry.Instance;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * Never blocks. Thread-safe.
  */
 @Singleton
+@API(status = INTERNAL)
 public final class Instances {
 
     private static final Logger log = LoggerFactory.getLogger(Instances.class);

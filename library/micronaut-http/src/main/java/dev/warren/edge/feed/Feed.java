@@ -1,5 +1,7 @@
 package dev.warren.edge.feed;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.messaging.Messaging;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -34,6 +37,7 @@ import reactor.core.publisher.Flux;
  */
 @Singleton
 @Requires(beans = {Messaging.class, Owners.class})
+@API(status = INTERNAL)
 public final class Feed implements GracefulShutdownCapable {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);

@@ -1,9 +1,12 @@
 package dev.warren.edge.feed;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * How the live feed is read, under {@code edge.feed}.
@@ -17,6 +20,7 @@ import java.time.Duration;
  * @param linger how long the journal is read on when the last reader has left
  */
 @ConfigurationProperties("edge.feed")
+@API(status = INTERNAL)
 public record FeedSettings(
         @Bindable(defaultValue = "2000") int readers,
         @Bindable(defaultValue = "20") int readersEach,

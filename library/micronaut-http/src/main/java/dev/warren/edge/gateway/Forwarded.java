@@ -1,5 +1,7 @@
 package dev.warren.edge.gateway;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.edge.proxies.Asked;
 import dev.warren.edge.proxies.Proxies;
 import io.micronaut.http.HttpHeaders;
@@ -7,8 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /** Tells the owner of a path who asked, and for which host (RFC 7239). Pure. */
+@API(status = INTERNAL)
 public final class Forwarded {
 
     static final String HEADER = "Forwarded";

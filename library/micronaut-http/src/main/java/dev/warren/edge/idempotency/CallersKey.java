@@ -1,5 +1,9 @@
 package dev.warren.edge.idempotency;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import org.apiguardian.api.API;
+
 /**
  * An idempotency key of one caller. Everybody has keys of their own: the same text from somebody else is another key, so nobody is
  * answered what was somebody else's.
@@ -7,4 +11,5 @@ package dev.warren.edge.idempotency;
  * @param caller the token's subject; one for all while the service is unsecured
  * @param key as it was sent
  */
+@API(status = INTERNAL)
 public record CallersKey(String caller, String key) {}

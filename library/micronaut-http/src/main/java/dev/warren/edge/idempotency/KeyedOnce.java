@@ -1,5 +1,7 @@
 package dev.warren.edge.idempotency;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -7,10 +9,12 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /** Says of an operation, to readers of the OpenAPI document, that it heeds {@link IdempotencyKeys}. */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 @Parameter(name = "Idempotency-Key", in = ParameterIn.HEADER)
 @ApiResponse(responseCode = "422", description = "the key was used for a request that asks for something else")
+@API(status = INTERNAL)
 public @interface KeyedOnce {}

@@ -1,5 +1,7 @@
 package dev.warren.edge.proxies;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.proxies.ProxySettings.Network;
 import io.micronaut.context.BeanProvider;
@@ -19,6 +21,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Never blocks. Thread-safe.
  */
 @Singleton
+@API(status = INTERNAL)
 public final class Proxies {
 
     private static final Pattern SCHEME = Pattern.compile("https?");

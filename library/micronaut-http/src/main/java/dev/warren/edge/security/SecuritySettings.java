@@ -1,5 +1,7 @@
 package dev.warren.edge.security;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.database.Failures;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ConfigurationProperties("edge.security")
 @Requires(beans = SecurityConfiguration.class)
+@API(status = INTERNAL)
 public record SecuritySettings(
         @Nullable String secret,
         @Nullable Path secretFile,

@@ -1,8 +1,12 @@
 package dev.warren.edge.settings;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** The current values of {@link Live} records. */
+@API(status = STABLE)
 public interface LiveSettings {
 
     /**

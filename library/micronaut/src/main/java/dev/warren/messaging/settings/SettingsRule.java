@@ -1,10 +1,13 @@
 package dev.warren.messaging.settings;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import jakarta.inject.Singleton;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 
 /**
  * On a bean whose constructor refuses what settings say together, or settings of others. It is made before all others, and what it throws is
@@ -13,4 +16,5 @@ import java.lang.annotation.Target;
 @Singleton
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@API(status = INTERNAL)
 public @interface SettingsRule {}

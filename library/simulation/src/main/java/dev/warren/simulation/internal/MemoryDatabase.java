@@ -1,5 +1,7 @@
 package dev.warren.simulation.internal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.batch.Database;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
@@ -25,6 +27,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -33,6 +36,7 @@ import org.postgresql.core.TransactionState;
  * The database of a service, in memory, and the runtime's own tables in it. In one thread no two transactions overlap, so one is
  * a list of changes that its commit makes; that another one was faster is a fault like others.
  */
+@API(status = INTERNAL)
 public final class MemoryDatabase {
 
     /** A message and since when somebody claims to relay it. */

@@ -1,5 +1,7 @@
 package dev.warren.simulation.internal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -28,8 +30,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** One process of a service: production's core over simulated surroundings. It can crash at any step, and start again. */
+@API(status = INTERNAL)
 public final class Process<K extends Comparable<K>, S, I, F> implements Machine {
 
     /**

@@ -1,5 +1,7 @@
 package dev.warren.simulation.internal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
@@ -24,11 +26,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A broker that keeps its promises and no more: at least once, in any order, confirmed when taken, returned when nobody is bound.
  */
+@API(status = INTERNAL)
 public final class SimulatedBroker {
 
     public record Parked(String service, String messageId, String reason) {}

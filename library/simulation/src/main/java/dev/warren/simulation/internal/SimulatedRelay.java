@@ -1,5 +1,7 @@
 package dev.warren.simulation.internal;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Flight;
 import dev.warren.messaging.outbox.Outgoing;
@@ -8,8 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 
 /** Production's relay step by step: its bookkeeping of what is held, in flight and confirmed, over channels of the simulated broker. */
+@API(status = INTERNAL)
 public class SimulatedRelay extends Outgoing {
 
     private static final int CAPACITY = 100;

@@ -1,6 +1,7 @@
 package dev.warren.local.stripe;
 
 import static dev.warren.local.stripe.StripeObjects.text;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Intents, refunds, disputes and their events. How a payment goes depends on its method:
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  *
  * Whatever waits goes on by {@link #decide}. Thread-safe.
  */
+@API(status = INTERNAL)
 public final class StripeBooks {
     private static final String DEBIT = "pm_sepa_debit_";
     private static final Pattern METHOD = Pattern.compile(

@@ -1,11 +1,14 @@
 package dev.warren.extras.kubernetes;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Settings;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.net.URI;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * Finding instances in Kubernetes, under {@code warren.kubernetes}.
@@ -16,6 +19,7 @@ import java.time.Duration;
  * @param interval how often it is asked, 100 ms to 1 min
  */
 @ConfigurationProperties("warren.kubernetes")
+@API(status = INTERNAL)
 public record KubernetesSettings(
         @Nullable String selector,
 

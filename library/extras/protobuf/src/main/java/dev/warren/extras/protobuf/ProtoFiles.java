@@ -1,5 +1,7 @@
 package dev.warren.extras.protobuf;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -9,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** Writes a {@code .proto} file for each JSON Schema, and gives new fields their numbers. */
+@API(status = INTERNAL)
 public final class ProtoFiles {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -1,5 +1,7 @@
 package dev.warren.extras.protobuf;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.DynamicMessage;
@@ -9,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /** Protobuf for every type that has {@code schemas/TYPE.json} and the numbers that {@link ProtoFiles} gave it on the class path. Thread-safe. */
+@API(status = INTERNAL)
 public final class Protobuf implements Encoding {
 
     /** Two bytes can be a message, which takes a hundred times as many once it is read. */

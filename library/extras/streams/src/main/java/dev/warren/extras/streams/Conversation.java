@@ -1,5 +1,7 @@
 package dev.warren.extras.streams;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.extras.streams.StreamType.End;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
@@ -18,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param <I> what is received
  * @param <O> what is sent
  */
+@API(status = STABLE)
 public final class Conversation<I, O> implements AutoCloseable {
 
     /** Parts that may wait for a reader. */

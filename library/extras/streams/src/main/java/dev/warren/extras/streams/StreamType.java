@@ -1,7 +1,10 @@
 package dev.warren.extras.streams;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Request;
+import org.apiguardian.api.API;
 
 /**
  * A kind of stream, as both sides know it.
@@ -10,6 +13,7 @@ import dev.warren.messaging.requests.Request;
  * @param question a part from the caller
  * @param answer a part from the service
  */
+@API(status = STABLE)
 public record StreamType<Q, A>(String name, Class<Q> question, Class<A> answer) {
 
     /** The request that opens it. */

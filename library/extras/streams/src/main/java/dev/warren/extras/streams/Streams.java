@@ -1,5 +1,7 @@
 package dev.warren.extras.streams;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
@@ -32,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * Opens and answers streams, all on one connection of their own. An ordinary request opens one, so any instance may take it; from then on the two
  * sides send to each other's queue for replies. Thread-safe.
  */
+@API(status = STABLE)
 public final class Streams implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Streams.class);

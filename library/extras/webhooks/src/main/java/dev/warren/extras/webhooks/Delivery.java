@@ -1,6 +1,11 @@
 package dev.warren.extras.webhooks;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** What came of one attempt to send a webhook. */
+@API(status = STABLE)
 public enum Delivery {
     ACCEPTED,
     /** The receiver will never take this one. */

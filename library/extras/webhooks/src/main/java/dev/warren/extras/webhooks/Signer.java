@@ -1,5 +1,7 @@
 package dev.warren.extras.webhooks;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
@@ -8,8 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Signs with one secret, or with several while one replaces another. Thread-safe. */
+@API(status = STABLE)
 public final class Signer {
 
     private static final String PREFIX = "whsec_";

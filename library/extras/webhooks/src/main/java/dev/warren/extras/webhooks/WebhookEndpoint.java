@@ -1,5 +1,7 @@
 package dev.warren.extras.webhooks;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.warren.messaging.UntrustedPeerException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * One receiver of webhooks. It is not called for as long as its {@code Retry-After} asks, an hour at most, and never again after a 410.
  * Redirects are not followed. Neither bodies nor the URL's path, which may hold a token, are logged. Thread-safe.
  */
+@API(status = STABLE)
 public final class WebhookEndpoint implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookEndpoint.class);
