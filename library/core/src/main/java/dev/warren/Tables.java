@@ -32,13 +32,9 @@ public final class Tables {
 
     private Tables() {}
 
+    /** @throws IllegalArgumentException if the argument is not a known version */
     public static void main(String[] arguments) throws IOException, URISyntaxException {
-        try {
-            System.out.print(script(arguments.length == 0 ? "0" : String.join(" ", arguments)));
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.exit(2);
-        }
+        System.out.print(script(arguments.length == 0 ? "0" : String.join(" ", arguments)));
     }
 
     static String script(String after) throws IOException, URISyntaxException {

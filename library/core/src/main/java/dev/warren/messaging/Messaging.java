@@ -256,7 +256,10 @@ public final class Messaging implements AutoCloseable {
         return Objects.requireNonNull(part, "there is no service yet: call serve before");
     }
 
-    /** Before anybody hears of this process: it never serves. */
+    /**
+     * Ends the process, as {@code messaging.migrations.only} promises. An exception would end it with a non-zero exit code, which fails
+     * the init containers of existing deployments.
+     */
     private static void migrateAndEnd(ServiceRuntime<?, ?, ?, ?, ?> runtime) {
         try {
             runtime.migrate();

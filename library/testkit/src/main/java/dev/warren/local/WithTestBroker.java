@@ -28,12 +28,20 @@ public final class WithTestBroker {
 
     private WithTestBroker() {}
 
+    /** @throws LocalException if the build fails, or something that it needs is missing */
     public static void main(String[] command) throws InterruptedException {
-        try {
-            System.exit(run(List.of(command)));
-        } catch (LocalException e) {
-            System.err.println(e.getMessage());
-            System.exit(1);
+        // The JVM exits with 1 after an uncaught exception. An expected failure needs no stack trace.
+        var usual = Thread.currentThread().getUncaughtExceptionHandler();
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            if (failure instanceof LocalException) {
+                System.err.println(failure.getMessage());
+            } else {
+                usual.uncaughtException(thread, failure);
+            }
+        });
+        int exitCode = run(List.of(command));
+        if (exitCode != 0) {
+            throw new LocalException("COMMAND_FAILED", "the build ended with exit code " + exitCode);
         }
     }
 

@@ -115,6 +115,14 @@ class ArchitectureTest {
                 .isSubsetOf(librarySources("(?m)^@API\\(status = (STABLE|INTERNAL)\\b"));
     }
 
+    /** Ending the process is the documented purpose of {@code messaging.migrations.only} and of {@code warren.fail-point}. */
+    @Test
+    void a_library_ends_the_process_only_where_a_setting_asks_for_it() throws IOException {
+        assertThat(librarySources("(System\\.|getRuntime\\(\\)\\s*\\.|::)(exit|halt)\\b"))
+                .map(file -> file.getFileName().toString())
+                .containsExactlyInAnyOrder("Messaging.java", "FailPoint.java");
+    }
+
     /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
     @Test
     void the_packages_of_the_tools_and_their_tests_are_free_of_cycles() {
