@@ -60,6 +60,8 @@
         <test.classes>concurrent</test.classes>
         <!-- How many of the latter at a time, those included that wait for one another. -->
         <test.threads>4</test.threads>
+        <!-- Further flags for each JVM that runs tests. -->
+        <test.flags />
         <!-- On the module path; each library has its own. -->
         <module.name>dev.warren.program</module.name>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -483,7 +485,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC ${test.compiler} -XX:+EnableDynamicAgentLoading</argLine>
+                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
                         <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -510,7 +512,7 @@
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading</argLine>
+                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
                         <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -716,6 +718,15 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- What ./warren test runs. A small code cache would trigger full garbage collections. -->
+            <id>quick</id>
+            <properties>
+                <excludedGroups>slow</excludedGroups>
+                <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.flags>
+                <test.threads>8</test.threads>
+            </properties>
         </profile>
         <profile>
             <!-- A published module keeps the jar of its latest release, and must stay compatible with it. -->

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that may make neither tables nor queues, among publishers that know nothing of Warren. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class AdministeredIT {
 
     @Event(value = "invoice.paid.v1", aliases = "com.example.InvoicePaid")

@@ -17,9 +17,11 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A library reminds its readers, and counts its books every few seconds. */
+@Tag("slow")
 class LaterIT {
 
     @Event("book.overdue.v1")

@@ -14,10 +14,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shop that has an outbox of its own moves in, while its older release goes on. */
 @OnRealParts
+@Tag("slow")
 class MovingInIT {
 
     @Test

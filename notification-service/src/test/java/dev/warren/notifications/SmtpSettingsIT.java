@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mail server as it is set up from outside, with neither broker nor database there. */
+@Tag("slow")
 class SmtpSettingsIT {
 
     private static ApplicationContext started(Map<String, String> smtp) {

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 @Isolated("it listens to a logger of the whole JVM")
+@Tag("slow")
 class StuckPaymentsIT {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger(StuckPayments.class);

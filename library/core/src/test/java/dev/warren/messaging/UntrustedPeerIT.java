@@ -10,10 +10,12 @@ import dev.warren.local.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real handshakes of the broker's client, which trusts one authority. */
+@Tag("slow")
 class UntrustedPeerIT {
 
     private static final Duration NEW = Duration.ZERO;

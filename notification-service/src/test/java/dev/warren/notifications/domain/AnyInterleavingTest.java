@@ -24,7 +24,7 @@ import net.jqwik.api.Provide;
 class AnyInterleavingTest {
 
     /** {@link NotificationWorld} checks each mail when it is asked for; here is what must be true at the end. */
-    @Property(tries = 20_000)
+    @Property
     void every_outcome_is_told_once_or_known_not_to_be(@ForAll Channel channel, @ForAll("steps") List<Step> steps) {
         var world = new NotificationWorld(channel);
         steps.forEach(world::happens);

@@ -11,11 +11,13 @@ import dev.warren.notifications.Surroundings;
 import dev.warren.notifications.domain.Notice;
 import dev.warren.notifications.domain.Topic;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class AccessIT {
 
     @AutoClose

@@ -21,10 +21,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real mail server makes of our mails: with a login over TLS, behind postscreen, and with each kind of refusal. */
+@Tag("slow")
 class PostfixIT {
 
     private static final Path FOLDER = Path.of("target", "postfix");

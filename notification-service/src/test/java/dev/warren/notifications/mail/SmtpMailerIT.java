@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a mail at a server that is not always kind. */
+@Tag("slow")
 class SmtpMailerIT {
 
     private final ScriptedMailServer server = new ScriptedMailServer();

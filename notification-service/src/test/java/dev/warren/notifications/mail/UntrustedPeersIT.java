@@ -18,12 +18,14 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A JVM that trusts one authority, whose certificate is for {@code localhost} and not for {@code 127.0.0.1}. */
 @Isolated("it changes what the whole JVM trusts")
+@Tag("slow")
 class UntrustedPeersIT {
 
     private static final String DATABASE =

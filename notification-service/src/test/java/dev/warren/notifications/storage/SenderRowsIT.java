@@ -18,10 +18,12 @@ import dev.warren.notifications.domain.Recipient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Which instance may send a mail. */
+@Tag("slow")
 class SenderRowsIT {
 
     @RegisterExtension

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.orders.RunningOrderService;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What goes when it is old. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class RetentionIT {
 
     @AutoClose

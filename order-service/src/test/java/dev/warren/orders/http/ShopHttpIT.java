@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** A shop with a price list and Stripe, whose other services are away. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ShopHttpIT {
     private static final String AT_TODAYS_PRICE = Bodies.order("{\"sku\":\"TEA\",\"quantity\":2}");
 

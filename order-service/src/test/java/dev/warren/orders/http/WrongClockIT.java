@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a machine whose clock is twenty minutes ahead the service says so, and what it says of others is right. */
+@Tag("slow")
 class WrongClockIT {
 
     @Test

@@ -7,9 +7,11 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 class OrdersIT {
 
     @RegisterExtension

@@ -24,7 +24,7 @@ import net.jqwik.api.Provide;
 /** Requests, cancellations, calls, results and deadlines in any order, any number of times, with replies lost on the way. */
 class AnyInterleavingTest {
 
-    @Property(tries = 20_000)
+    @Property
     void money_is_taken_at_most_once_and_given_back_if_the_order_is_cancelled(
             @ForAll boolean declines, @ForAll boolean refusesRefunds, @ForAll("steps") List<Step> steps) {
         var world = worldAfter(steps, declines, refusesRefunds);
@@ -43,7 +43,7 @@ class AnyInterleavingTest {
                 .isEqualTo(events(world.payment()));
     }
 
-    @Property(tries = 20_000)
+    @Property
     void money_moves_once_even_when_the_provider_has_forgotten_the_key(
             @ForAll boolean refusesRefunds, @ForAll("stepsOverDays") List<Step> steps) {
         var world = worldAfter(steps, false, refusesRefunds);

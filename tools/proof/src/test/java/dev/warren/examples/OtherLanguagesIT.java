@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The examples that are not written in Java, started as their {@code service.yml} says. */
 @NeedsNoSystem
+@Tag("slow")
 class OtherLanguagesIT {
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Here and not in the test kit's own module, as all others wait for that one. */
 @NeedsNoSystem
+@Tag("slow")
 class RabbitNodeIT {
     private static RabbitInstallation installation;
     private static RabbitNode running;

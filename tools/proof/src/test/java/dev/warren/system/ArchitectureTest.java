@@ -12,6 +12,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
-import org.junit.jupiter.api.Test;
 
 /** The arrows between the modules: services → warren-micronaut → messaging → warren-messaging, services → events-schema, tools → everything. Between packages, too, they never go in a circle. */
 @AnalyzeClasses(packages = "dev.warren", importOptions = DoNotIncludeTests.class)
@@ -107,8 +107,8 @@ class ArchitectureTest {
             slices().assignedFrom(new PackageBelowTheEntrance()).should().beFreeOfCycles();
 
     /** This reads sources, because some library modules, such as the Spring Boot starter, are not on this class path. */
-    @Test
-    void every_public_type_of_a_library_is_marked_stable_or_internal() throws IOException {
+    @ArchTest
+    static void every_public_type_of_a_library_is_marked_stable_or_internal(JavaClasses unused) throws IOException {
         assertThat(librarySources("(?m)^public "))
                 .isNotEmpty()
                 .as("public types need @API(status = STABLE) or @API(status = INTERNAL)")
@@ -116,16 +116,16 @@ class ArchitectureTest {
     }
 
     /** Ending the process is the documented purpose of {@code messaging.migrations.only} and of {@code warren.fail-point}. */
-    @Test
-    void a_library_ends_the_process_only_where_a_setting_asks_for_it() throws IOException {
+    @ArchTest
+    static void a_library_ends_the_process_only_where_a_setting_asks_for_it(JavaClasses unused) throws IOException {
         assertThat(librarySources("(System\\.|getRuntime\\(\\)\\s*\\.|::)(exit|halt)\\b"))
                 .map(file -> file.getFileName().toString())
                 .containsExactlyInAnyOrder("Messaging.java", "FailPoint.java");
     }
 
     /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
-    @Test
-    void the_packages_of_the_tools_and_their_tests_are_free_of_cycles() {
+    @ArchTest
+    static void the_packages_of_the_tools_and_their_tests_are_free_of_cycles(JavaClasses unused) {
         slices().assignedFrom(new PackageBelowTheEntrance())
                 .should()
                 .beFreeOfCycles()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.Catalogue;
 import dev.warren.system.documents.CommandsPage;
+import dev.warren.system.documents.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,24 @@ class ManualTest {
     @Test
     void every_event_is_in_the_table() throws IOException {
         assertThat(text("docs/events.md")).contains(Catalogue.names());
+    }
+
+    @Test
+    void every_guarantee_names_tests_that_exist_and_marks_the_slow_ones() throws IOException {
+        var tests = Sources.ofTests();
+        assertThat(found("`(\\w+(?:Test|IT)`[†‡]?)", text("docs/guarantees.md")))
+                .isNotEmpty()
+                .allSatisfy(mention -> {
+                    String file = mention.substring(0, mention.indexOf('`')) + ".java";
+                    assertThat(tests)
+                            .filteredOn(test -> test.endsWith(file))
+                            .as(mention)
+                            .isNotEmpty()
+                            .allSatisfy(
+                                    test -> assertThat(Files.readString(test).contains("\n@Tag(\"slow\")"))
+                                            .as("%s is tagged slow", test)
+                                            .isEqualTo(!mention.endsWith("`")));
+                });
     }
 
     private static String text(String page) throws IOException {

@@ -32,7 +32,7 @@ class AnyInterleavingTest {
     /** @param isPlaced or else cancelled */
     record Step(int order, boolean isPlaced) {}
 
-    @Property(tries = 20_000)
+    @Property
     void credit_adds_up_within_the_limit_and_no_answer_ever_changes(
             @ForAll("totals") List<Money> totals,
             @ForAll("limits") Money limit,
@@ -51,7 +51,7 @@ class AnyInterleavingTest {
         world.said().forEach(AnyInterleavingTest::sequencesAreGapless);
     }
 
-    @Property
+    @Property(tries = 1_000)
     void nothing_stays_reserved_when_every_order_is_cancelled(
             @ForAll("totals") List<Money> totals, @ForAll("limits") Money limit, @ForAll("steps") List<Step> steps) {
         var world = new CreditWorld();

@@ -10,11 +10,13 @@ import dev.warren.local.TestTokens;
 import dev.warren.users.Surroundings;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class AccessIT {
 
     private static final String LIMIT = "{\"amount\":\"100.00\",\"currency\":\"EUR\"}";

@@ -7,10 +7,12 @@ import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class UsersIT {
     @RegisterExtension
     static final MigratedDatabase DATABASE = new MigratedDatabase();

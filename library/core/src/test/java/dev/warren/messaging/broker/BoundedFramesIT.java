@@ -23,9 +23,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a consumer gets, and the broker thinks of it, when messages wait that do not fit into memory together. */
+@Tag("slow")
 class BoundedFramesIT {
 
     private static final int LARGE = 300_000;

@@ -9,9 +9,11 @@ import dev.warren.local.TestDatabase;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
+@Tag("slow")
 class MigrationsIT {
 
     private final TestDatabase fresh = TestDatabase.fresh();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * What it costs an instance to know many others, and what a newcomer costs everybody. In short 100 others that beat once a second;
  * {@code -Dwarren.announcers=10,100,1000} measures those at the default interval, ten seconds each.
  */
+@Tag("slow")
 class RegistryCostIT {
 
     private static final Logger log = LoggerFactory.getLogger(RegistryCostIT.class);

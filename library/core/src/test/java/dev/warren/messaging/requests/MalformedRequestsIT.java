@@ -19,9 +19,11 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What no caller and no service of ours would send: it is refused or dropped, nothing waits for it and nothing comes again. */
+@Tag("slow")
 class MalformedRequestsIT {
 
     private static final String QUEUE = "adder-service.requests";

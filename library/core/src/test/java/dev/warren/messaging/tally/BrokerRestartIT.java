@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** First of all, because a broker takes its time and the others need not wait for it. */
 @Order(1)
+@Tag("slow")
 class BrokerRestartIT {
 
     private static final RabbitInstallation INSTALLATION =

@@ -8,8 +8,10 @@ import dev.warren.messaging.tally.TallyInput.Add;
 import dev.warren.messaging.tally.TallyService.Setup;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CapacityIT {
 
     @Test

@@ -10,8 +10,10 @@ import dev.warren.messaging.tally.TallyService.Setup;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DatabaseAwayIT {
 
     private final UUID tally = TallyWorld.aTally();

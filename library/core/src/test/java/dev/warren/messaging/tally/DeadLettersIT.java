@@ -29,10 +29,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What could not be handled is in a table, where somebody mends it, sends it back or lets it be; every deed leaves its trace. */
 @Order(1)
+@Tag("slow")
 class DeadLettersIT {
 
     private static final String DEAD = TallyService.TALLY.deadQueue();

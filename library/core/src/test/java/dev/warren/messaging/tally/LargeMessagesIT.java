@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.MessageProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More waits in the queue than a service has memory for. */
+@Tag("slow")
 class LargeMessagesIT {
 
     private static final int MESSAGES = 34;

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service is added that wants to know what was said before it came. */
 @Order(1)
+@Tag("slow")
 class LateJoinerIT {
 
     private static final int HALTED = 137;

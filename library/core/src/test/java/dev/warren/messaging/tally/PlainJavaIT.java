@@ -11,9 +11,11 @@ import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runtime without any framework around it, with every setting as usual. */
+@Tag("slow")
 class PlainJavaIT {
 
     @Test

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.messaging.events.Message;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages that came back again and again. */
+@Tag("slow")
 class SuspectsIT {
 
     private static final String QUEUE = TallyService.TALLY.queue();

@@ -8,10 +8,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Somebody deletes what the service needs on the broker. */
 @Order(1)
+@Tag("slow")
 class TopologyIT {
 
     private final UUID tally = TallyWorld.aTally();

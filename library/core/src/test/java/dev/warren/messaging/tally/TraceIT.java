@@ -8,8 +8,10 @@ import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.baggage.Baggage;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TraceIT {
 
     @Test

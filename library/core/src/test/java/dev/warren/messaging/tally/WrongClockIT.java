@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One instance runs on a machine whose clock is twenty minutes ahead. */
+@Tag("slow")
 class WrongClockIT {
 
     private static final Duration AHEAD = Duration.ofMinutes(20);

@@ -7,10 +7,12 @@ import dev.warren.local.Ports;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Needs Docker with the broker's image. */
+@Tag("slow")
 class ContainerBrokerIT {
     private static final String QUEUE = "queues/warren/orders";
 

@@ -16,9 +16,11 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnRealParts
+@Tag("slow")
 class StoredLettersIT {
 
     @Event("parcel.ordered.v1")

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The points service from {@code tools/released}, added to a system that has been running for a while. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class PointsIT {
 
     private static final String CONFIRMED = "order.confirmed.v1";

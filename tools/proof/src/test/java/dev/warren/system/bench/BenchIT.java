@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code ./warren bench --running}: all of it, with figures that mean nothing. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class BenchIT {
 
     private static final Plan SHORT =

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The short form of {@code ./warren chaos}: a schedule that is always the same. */
 @BesideTheSharedRig
+@Tag("slow")
 class ChaosIT {
 
     private static final long SEED = 20261121;

@@ -25,12 +25,14 @@ import java.sql.DriverManager;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The whole system over TLS, as an operator starts and uses it, in a project folder of its own. */
 @EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes more than a minute")
+@Tag("slow")
 class EncryptedIT {
 
     @RegisterExtension

@@ -25,6 +25,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Another team's way in, with the consumers that it is given. */
 @NeedsNoSystem
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ListenersIT {
 
     private static final String TYPE = "order.confirmed.v1";

@@ -34,12 +34,14 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real broker, database and mail sink with stand-ins for the services, in a project folder of their own. */
 @NeedsNoSystem
 @Order(NeedsNoSystem.LATE)
+@Tag("slow")
 class UpAndDownIT {
     private static final List<Integer> PORTS = List.of(5672, 15672, 8080, 8081, 8082, 8083, 8084, 1025, 8025);
 

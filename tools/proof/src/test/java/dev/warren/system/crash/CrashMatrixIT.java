@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The short form: every fail point once. */
 @BesideTheSharedRig
+@Tag("slow")
 class CrashMatrixIT {
 
     private static final Duration QUIET = Broker.FIGURES_AGE;

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools of other ecosystems find nothing wrong with the documents, the schemas and the fixtures. */
 @NeedsNoSystem
+@Tag("slow")
 class ContractToolsIT {
 
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();

@@ -13,12 +13,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the OpenAPI document allows the services take, and what it does not allow they refuse: every field of every body. */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.LAST)
+@Tag("slow")
 class EveryFieldIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -16,13 +16,21 @@ public final class Sources {
 
     /** Those that run for users; tests are not among them. */
     public static List<Path> ofProduct() throws IOException {
+        return in("src/main/java");
+    }
+
+    public static List<Path> ofTests() throws IOException {
+        return in("src/test/java");
+    }
+
+    private static List<Path> in(String sourceFolder) throws IOException {
         try (Stream<Path> modules = Stream.of(
                         Files.list(PROJECT),
                         Files.list(PROJECT.resolve("library")),
                         Files.list(PROJECT.resolve("library/extras")),
                         Files.list(PROJECT.resolve("tools")))
                 .flatMap(folders -> folders)) {
-            return modules.map(module -> module.resolve("src/main/java"))
+            return modules.map(module -> module.resolve(sourceFolder))
                     .filter(Files::isDirectory)
                     .flatMap(Sources::javaFiles)
                     .toList();

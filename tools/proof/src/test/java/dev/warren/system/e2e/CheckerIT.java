@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The evidence of a running system is whole, and what is broken in it, or in the system itself, is told. */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.FIRST)
+@Tag("slow")
 class CheckerIT {
 
     private static final Duration REST = Duration.ofSeconds(90);

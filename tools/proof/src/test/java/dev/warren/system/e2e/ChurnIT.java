@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * round; {@code -Dwarren.churn=PT2M} has three instances of every service and goes round for that time.
  */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class ChurnIT {
 
     private static final Logger log = LoggerFactory.getLogger(ChurnIT.class);

@@ -6,6 +6,7 @@ import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         named = "warren.long",
         matches = "true",
         disabledReason = "it takes a minute, and the memory of three brokers")
+@Tag("slow")
 class ClusterIT {
 
     private static final int ORDERS = 300;

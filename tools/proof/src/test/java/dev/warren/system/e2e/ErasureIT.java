@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A user is erased while an order is open and messages about them are parked. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class ErasureIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** Many readers of the live feed, some through another edge, who come back by themselves when it breaks off. */
 @ExtendWith(SharedRig.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class FeedIT {
 
     private static final Logger log = LoggerFactory.getLogger(FeedIT.class);

@@ -16,12 +16,14 @@ import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Orders travel the whole way, and go on when a part of the system is stopped. */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.EARLY)
+@Tag("slow")
 class JourneyIT extends Journeys {
 
     private static Rig rig;

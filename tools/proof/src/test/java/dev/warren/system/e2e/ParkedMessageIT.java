@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.AFTER_AUDITS)
+@Tag("slow")
 class ParkedMessageIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** What was said is told again. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class ReplayIT {
 
     private static final Logger log = LoggerFactory.getLogger(ReplayIT.class);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
 /** A version of an event is rolled out and back, one instance after the other, while orders come in. */
 @ExtendWith(SharedRig.class)
 @EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes half a minute")
+@Tag("slow")
 class RollingVersionsIT {
 
     private static final Logger log = LoggerFactory.getLogger(RollingVersionsIT.class);

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * It checks the answers and prints the response times.
  */
 @EnabledIfSystemProperty(named = "warren.stored-orders", matches = "\\d+")
+@Tag("slow")
 class SupportAtScaleIT {
     private static final int ORDERS = Integer.getInteger("warren.stored-orders", 0);
     private static final int LETTERS = 1_000;

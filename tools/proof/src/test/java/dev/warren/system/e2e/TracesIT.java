@@ -25,11 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One trace holds everything that became of an order, wherever that was. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class TracesIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

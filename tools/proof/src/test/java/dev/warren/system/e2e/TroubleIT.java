@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What customers see while the broker or the database is away: on a broker and a database of the test's own. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class TroubleIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -49,6 +50,7 @@ import org.slf4j.LoggerFactory;
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.LAST_BUT_ONE)
 @ResourceLock(BesideTheSharedRig.LOCK)
+@Tag("slow")
 class BadInputsIT {
 
     private static final Logger log = LoggerFactory.getLogger(BadInputsIT.class);

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The manifests are what Kubernetes takes, and fit the services; whether they work is known only in a cluster. */
 @NeedsNoSystem
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class KubernetesIT {
 
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts fire when they should and not otherwise, by Prometheus' own tool, and each has its page. */
 @NeedsNoSystem
+@Tag("slow")
 class AlertsIT {
 
     private static final Path FOLDER = Path.of("../../deploy/prometheus");

@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import picocli.CommandLine;
 
 /** What the services log about an order, at their most talkative. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class LogsIT {
 
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the services tell is what the documentation, the dashboard and the alerts say they tell. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class MetricsIT {
 
     private static final Duration SOON = Duration.ofMinutes(2);

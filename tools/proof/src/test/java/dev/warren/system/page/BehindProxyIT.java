@@ -13,12 +13,14 @@ import dev.warren.system.rig.Rig;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The live page through a real nginx that was told where the service is and nothing else, and pages that are not the service's. */
 @OnThePage
+@Tag("slow")
 class BehindProxyIT {
 
     private static Rig system;

@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What went wrong and how it is repaired, on the live page. */
 @OnThePage
+@Tag("slow")
 class DeadLettersPageIT {
 
     private static Rig system;

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service and a caller in Node.js, copied out of the manual. */
 @OnThePage
+@Tag("slow")
 class NodeServiceIT {
 
     private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));

@@ -23,10 +23,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What one can do and see on the live page. */
 @OnThePage
+@Tag("slow")
 class PageIT {
 
     private static final int MOST_TABS = 60;

@@ -6,9 +6,11 @@ import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NeedsNoSystem
+@Tag("slow")
 class PageModulesIT {
 
     private static final Path PAGE =

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** The live page for everybody: whoever listens to it, looks at it at night or on a phone, or while much happens. */
 @OnThePage
+@Tag("slow")
 class PageQualityIT {
 
     private static final Logger log = LoggerFactory.getLogger(PageQualityIT.class);

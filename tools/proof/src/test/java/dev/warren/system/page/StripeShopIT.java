@@ -30,12 +30,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** A shop that changes to Stripe: what its customers and its support see on the page and in mails, and what the books say. */
 @OnThePage
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class StripeShopIT {
     private static final Duration AT_MOST = Duration.ofSeconds(90);
     private static final String CONFIRMED = "Your order is confirmed";

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Readers who leave without a word leave nothing behind, in the gateway or at the owner. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class ComingAndGoingIT {
 
     private static final Logger log = LoggerFactory.getLogger(ComingAndGoingIT.class);

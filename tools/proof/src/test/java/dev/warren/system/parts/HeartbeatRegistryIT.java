@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The registry of messages: leases become heartbeats, which every edge consumes. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class HeartbeatRegistryIT extends RegistryContract {
 
     private final Rig system;

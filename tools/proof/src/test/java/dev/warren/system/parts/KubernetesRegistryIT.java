@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
         named = KubernetesRegistryIT.PROGRAMS,
         matches = ".+",
         disabledReason = "it needs kube-apiserver and etcd")
+@Tag("slow")
 class KubernetesRegistryIT extends RegistryContract {
 
     static final String PROGRAMS = "warren.control-plane";

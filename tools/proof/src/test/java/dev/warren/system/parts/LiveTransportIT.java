@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every transport of the live feed does, at its owner and through a gateway. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class LiveTransportIT {
 
     private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));

@@ -30,6 +30,7 @@ import java.util.stream.StreamSupport;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every service's user against every exchange and queue of the system, on a real broker: what it needs works, and nothing else. */
 @NeedsNoSystem
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PermissionsIT {
 
     private static final String PASSWORD = Secrets.newPassword();

@@ -28,6 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What programs are answered through nginx, as it is by default and as the documentation has it. */
 @ExtendWith(SharedRig.class)
+@Tag("slow")
 class NginxIT {
 
     private static final Path DOCUMENTATION = Path.of("../..", "docs", "proxies.md");

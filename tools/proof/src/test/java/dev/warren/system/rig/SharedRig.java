@@ -38,6 +38,11 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     private static final Map<String, String> SLOWER_HEARTBEATS =
             Map.of("MESSAGING_REGISTRY_INTERVAL", "1500ms", "MESSAGING_REGISTRY_EXPIRY", "4500ms");
 
+    /** In {@code ./warren test} the services start once and handle one order, so C2 and a CDS archive only cost time. */
+    private static final Map<String, String> JVM_FLAGS = Boolean.getBoolean("warren.test.quick")
+            ? Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:-AutoCreateSharedArchive")
+            : Map.of();
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Rig.class;
@@ -64,7 +69,7 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
                 .getStore(Namespace.create(SharedRig.class))
                 .getOrComputeIfAbsent(
                         second ? "second" : "shared",
-                        name -> Rig.at(Site.ofTest(name).with(SLOWER_HEARTBEATS))
+                        name -> Rig.at(Site.ofTest(name).with(SLOWER_HEARTBEATS).with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
     }

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 class SimulationTest {
 
-    private static final int INTERLEAVINGS = 20_000;
+    private static final int INTERLEAVINGS = SampleSize.of(20_000);
     private static final long SEED = 17;
 
     @Test
-    void twenty_thousand_interleavings_break_nothing() {
+    void thousands_of_interleavings_break_nothing() {
         var outcome = new Simulation()
                 .run(
                         INTERLEAVINGS + INTERLEAVINGS / 20,
@@ -33,9 +33,9 @@ class SimulationTest {
     }
 
     @Test
-    void nor_do_a_thousand_orders_that_are_paid_at_stripe() {
+    void nor_do_orders_that_are_paid_at_stripe() {
         assertThat(new Simulation(SimulatedStripe.PARTS)
-                        .run(1_000, SEED, 1, done -> {})
+                        .run(SampleSize.of(1_000), SEED, 1, done -> {})
                         .failures())
                 .as("seed %s", SEED)
                 .isEmpty();

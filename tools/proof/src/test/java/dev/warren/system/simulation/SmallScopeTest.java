@@ -12,15 +12,16 @@ class SmallScopeTest {
 
     @Test
     void no_way_of_one_order_breaks_anything() {
-        var outcome = explore(1, 0, 0, 10_000);
-        assertThat(outcome.complete()).isTrue();
+        var outcome = explore(1, 0, 0, SampleSize.REDUCED ? 400 : 10_000);
+        assertThat(outcome.complete()).isEqualTo(!SampleSize.REDUCED);
         assertThat(outcome.violations()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "1, 2, 2", "2, 2, 2"})
-    void nor_do_the_first_thousand_ways_with_crashes_and_duplicates(int orders, int crashes, int duplicates) {
-        assertThat(explore(orders, crashes, duplicates, 1_000).violations()).isEmpty();
+    void nor_do_the_first_ways_with_crashes_and_duplicates(int orders, int crashes, int duplicates) {
+        assertThat(explore(orders, crashes, duplicates, SampleSize.of(1_000)).violations())
+                .isEmpty();
     }
 
     private static SmallScope.Outcome explore(int orders, int crashes, int duplicates, long limit) {

@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service that another team wrote against the first release, compiled against today's artifacts. */
 @OnRealParts
+@Tag("slow")
 class PointsServiceIT {
 
     private static final String JAR = "../points-service/target/points-service.jar";
