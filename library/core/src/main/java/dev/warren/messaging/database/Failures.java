@@ -6,6 +6,7 @@ import dev.warren.messaging.UntrustedPeerException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,10 +33,22 @@ public enum Failures {
 
     /** What the database or its pool has said; libraries over JDBC throw exceptions of their own because of it. */
     private static Optional<SQLException> said(Throwable e) {
-        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+        return causes(e).stream()
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
                 .findFirst();
+    }
+
+    /** Returns the SQLSTATE of the first {@link SQLException} among the failure and its causes. */
+    public static Optional<String> sqlState(Throwable e) {
+        return said(e).map(SQLException::getSQLState);
+    }
+
+    /** Returns the failure followed by its causes, at most 32 in all, because causes can form a cycle. */
+    public static List<Throwable> causes(Throwable e) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+                .limit(32)
+                .toList();
     }
 
     private static Failures ofState(SQLException said) {
@@ -72,11 +85,7 @@ public enum Failures {
 
     /** The cause of all others. */
     public static Throwable deepest(Throwable e) {
-        Throwable deepest = e;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
-        return deepest;
+        return causes(e).getLast();
     }
 
     /**
@@ -84,7 +93,7 @@ public enum Failures {
      * be personal.
      */
     public static String reason(Throwable e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : causes(e)) {
             if (cause instanceof PSQLException refused && refused.getServerErrorMessage() != null) {
                 return "%s (SQLSTATE %s)"
                         .formatted(refused.getServerErrorMessage().getMessage(), refused.getSQLState());
