@@ -84,10 +84,13 @@ public final class Cbor implements Encoding {
         try (var from = JSON.createParser(json);
                 var to = CBOR.createGenerator(body)) {
             while (from.nextToken() != null) {
-                if (from.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
-                    write(from.getDecimalValue(), to);
-                } else {
+                if (!from.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
                     to.copyCurrentEvent(from);
+                } else if (from.getText().equals("-0.0")) {
+                    // A BigDecimal has no negative zero.
+                    to.writeNumber(-0.0);
+                } else {
+                    write(from.getDecimalValue(), to);
                 }
             }
         } catch (IOException e) {
