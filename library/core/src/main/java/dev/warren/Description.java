@@ -1,9 +1,6 @@
 package dev.warren;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.Repeats.Repeat;
 import dev.warren.Warren.Handler;
 import dev.warren.messaging.Contract;
@@ -31,11 +28,7 @@ final class Description {
     final List<Repeat> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
     boolean catchesUp;
-    ObjectMapper json = JsonMapper.builder()
-            .findAndAddModules()
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    ObjectMapper json = DefaultJson.mapper();
 
     Description(String name) {
         this.name = name;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.encoding.ZoneIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -118,7 +119,7 @@ final class Events {
     private Object read(String name, byte[] body) {
         var type = Objects.requireNonNull(types.get(name), "only events with a record are consumed");
         try {
-            return json.readValue(body, type);
+            return ZoneIds.read(json, body, type);
         } catch (JsonProcessingException e) {
             // Jackson's own text quotes the message, and that may be personal.
             throw new IllegalArgumentException(
@@ -130,12 +131,14 @@ final class Events {
 
     private byte[] write(Object event) {
         try {
-            return json.writeValueAsBytes(event);
+            return ZoneIds.write(json, event);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     "%s cannot be written as JSON: %s"
                             .formatted(event.getClass().getName(), e.getOriginalMessage()),
                     e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

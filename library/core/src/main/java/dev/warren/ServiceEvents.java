@@ -2,6 +2,7 @@ package dev.warren;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.victools.jsonschema.generator.CustomDefinition;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
 import com.github.victools.jsonschema.generator.OptionPreset;
@@ -9,12 +10,21 @@ import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.encoding.ZoneIds;
 import dev.warren.messaging.topology.AsyncApi;
+import java.time.ZonedDateTime;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Supplies the events of one service to {@link AsyncApi}, with schemas that are generated from their records. */
 final class ServiceEvents {
+
+    private static final Map<Class<?>, String> OPTIONAL_NUMBERS =
+            Map.of(OptionalInt.class, "integer", OptionalLong.class, "integer", OptionalDouble.class, "number");
 
     private ServiceEvents() {}
 
@@ -23,10 +33,9 @@ final class ServiceEvents {
         ObjectNode document = json.createObjectNode().put("asyncapi", "3.0.0");
         document.putObject("info").put("title", participant.name()).put("version", "1.0.0");
         AsyncApi api = new AsyncApi(document);
-        SchemaGenerator schemas = schemaGenerator(json);
         events.forEach((name, event) -> {
             String uri = event.getAnnotation(Event.class).schema();
-            api.message(name, uri.isEmpty() ? schemas.generateSchema(event) : api.reference(uri), null);
+            api.message(name, uri.isEmpty() ? schemaOf(event, json) : api.reference(uri), null);
             api.channel(name, name, new AsyncApi.Exchange(exchangeOf(name), "topic", null));
         });
         events.keySet().stream()
@@ -40,14 +49,36 @@ final class ServiceEvents {
         return Events.nounOf(event) + ".events";
     }
 
-    private static SchemaGenerator schemaGenerator(ObjectMapper json) {
+    private static ObjectNode schemaOf(Class<?> event, ObjectMapper json) {
         SchemaGeneratorConfigBuilder config = new SchemaGeneratorConfigBuilder(
                         json, SchemaVersion.DRAFT_7, OptionPreset.PLAIN_JSON)
                 .with(Option.EXTRA_OPEN_API_FORMAT_VALUES, Option.INLINE_ALL_SCHEMAS)
                 .without(Option.SCHEMA_VERSION_INDICATOR);
         // Every component is written, if only as null.
         config.forFields().withRequiredCheck(field -> true).withNullableCheck(ServiceEvents::isNullable);
-        return new SchemaGenerator(config.build());
+        var types = new HashSet<Class<?>>();
+        config.forTypesInGeneral().withCustomDefinitionProvider((type, context) -> {
+            String number = OPTIONAL_NUMBERS.get(type.getErasedType());
+            if (number == null) {
+                return null;
+            }
+            ObjectNode optional = json.createObjectNode();
+            optional.putArray("type").add(number).add("null");
+            return new CustomDefinition(optional, true);
+        });
+        config.forTypesInGeneral()
+                .withTypeAttributeOverride(
+                        (node, scope, context) -> types.add(scope.getType().getErasedType()));
+        ObjectNode schema = new SchemaGenerator(config.build()).generateSchema(event);
+        if (types.contains(ZonedDateTime.class) && ZoneIds.isEnabled(json)) {
+            schema.withObjectProperty("properties")
+                    .putObject(ZoneIds.PROPERTY)
+                    .put("description", "The time zone ids of date-time values in this message, by JSON Pointer.")
+                    .put("type", "object")
+                    .putObject("additionalProperties")
+                    .put("type", "string");
+        }
+        return schema;
     }
 
     private static boolean isNullable(FieldScope field) {

@@ -14,9 +14,11 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.MapperBuilder;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.encoding.ZoneIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.apiguardian.api.API;
@@ -46,7 +48,8 @@ public final class Formats {
     }
 
     private static ObjectMapper strict(MapperBuilder<?, ?> builder, Module contract) {
-        ObjectMapper mapper = builder.addModule(contract)
+        ObjectMapper mapper = builder.addModules(new Jdk8Module(), ZoneIds.module(), contract)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
@@ -61,8 +64,8 @@ public final class Formats {
 
     public byte[] write(Format format, Object value) {
         try {
-            return mapper(format).writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
+            return ZoneIds.write(mapper(format), value);
+        } catch (IOException e) {
             throw new UncheckedIOException("a %s cannot be written".formatted(value.getClass()), e);
         }
     }
@@ -70,7 +73,7 @@ public final class Formats {
     /** @throws UnreadableBodyException with a text that quotes nothing of the body and names no class */
     public <T> T read(Format format, byte[] body, Class<T> type) throws UnreadableBodyException {
         try {
-            T value = mapper(format).readValue(body, type);
+            T value = ZoneIds.read(mapper(format), body, type);
             if (value == null) {
                 throw new UnreadableBodyException("is null");
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import dev.warren.messaging.encoding.ZoneIds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class Values {
         var message = DynamicMessage.newBuilder(type);
         for (var property : json.properties()) {
             JsonNode value = property.getValue();
-            if (value.isNull()) {
+            // A Protobuf schema has no field for zone ids; the times keep their offsets.
+            if (value.isNull() || property.getKey().equals(ZoneIds.PROPERTY)) {
                 continue;
             }
             Field field = fields.stream()

@@ -66,6 +66,13 @@ class ProtobufTest {
     }
 
     @Test
+    void zone_ids_are_left_out() {
+        byte[] zones = "{\"$zones\":{\"/at\":\"America/Lima\"}}".getBytes(UTF_8);
+
+        assertThat(protobuf.fromJson("order.placed.v1", zones)).isEmpty();
+    }
+
+    @Test
     void the_files_are_those_of_the_schemas_and_keep_every_released_number() throws IOException {
         ProtoFiles.texts(RESOURCES.resolve("schemas"))
                 .forEach((file, text) ->
