@@ -5,6 +5,7 @@ import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.Said;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
@@ -22,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -109,8 +111,25 @@ final class Publisher implements AutoCloseable {
     UUID storeUntil(
             Instant due, Connection transaction, UUID id, Object event, @Nullable UUID causation, SpanContext trace)
             throws SQLException {
+        return storeUntil(due, transaction, id, event, causation, trace, Map.of());
+    }
+
+    UUID storeUntil(
+            Instant due,
+            Connection transaction,
+            UUID id,
+            Object event,
+            @Nullable UUID causation,
+            SpanContext trace,
+            Map<String, String> engineHeaders)
+            throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
         var message = write(transaction, id, new Said(event, micros(time), time), causation, trace);
+        var properties = message.properties();
+        for (var header : engineHeaders.entrySet()) {
+            properties = Headers.with(properties, header.getKey(), header.getValue());
+        }
+        message = new Message(id, message.exchange(), message.routingKey(), properties, message.body());
         outbox.insertUntil(transaction, message, time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
