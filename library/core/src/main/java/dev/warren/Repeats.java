@@ -1,53 +1,71 @@
 package dev.warren;
 
+import dev.warren.RepeatPlanner.Plan;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.trace.SpanContext;
-import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Publishes events that come again and again. The next of each waits in the outbox, put there by every instance of the service under the same id, so that
- * there is one.
- */
+/** Keeps the next occurrence of each recurring event in the outbox, as {@link RepeatPlanner} decides. */
 final class Repeats implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Repeats.class);
 
-    /** Clocks are set. */
+    /** The clock may be adjusted, and an instance of an older release may store rows. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /**
-     * Something that is published at certain times.
+     * A recurring event as the application declares it.
      *
-     * @param next the first of them after another time
-     * @param event for one of them
+     * @param name null if it is to be generated from the event's type
+     * @param event creates the event for a time of the schedule
      */
-    record Repeat(UnaryOperator<Instant> next, Function<Instant, ?> event) {}
+    record Repeat(@Nullable String name, Schedule schedule, Function<Instant, ?> event) {
+
+        Repeat(UnaryOperator<Instant> next, Function<Instant, ?> event) {
+            this(null, new Schedule(next), event);
+        }
+
+        /** @throws IllegalArgumentException if the name is invalid, or one of the others has it */
+        static Repeat named(String name, UnaryOperator<Instant> next, Function<Instant, ?> event, List<Repeat> others) {
+            if (name == null || name.isBlank() || name.length() > 100 || name.contains(RepeatPlanner.GENERATED)) {
+                throw new IllegalArgumentException(
+                        "The name of a recurring event must have 1 to 100 characters and no '#', but was \"%s\"; use a name such as \"daily-billing\""
+                                .formatted(name));
+            }
+            if (others.stream().anyMatch(it -> name.equals(it.name()))) {
+                throw new IllegalArgumentException(
+                        "Two recurring events are named \"%s\"; give each its own name".formatted(name));
+            }
+            return new Repeat(name, new Schedule(next), event);
+        }
+    }
+
+    private record Checked(Plan plan, Instant at) {}
 
     private final String service;
     private final List<Repeat> repeats;
     private final Publisher publisher;
     private final DataSource database;
     private final Clock clock;
-    private final List<Instant> stored;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
-    private final Thread thread = Waits.thread("repeats", this::run);
+    private volatile @Nullable Thread thread;
 
     Repeats(String service, List<Repeat> repeats, Publisher publisher, DataSource database, Clock clock) {
         this.service = service;
@@ -55,61 +73,92 @@ final class Repeats implements AutoCloseable {
         this.publisher = publisher;
         this.database = database;
         this.clock = clock;
-        this.stored = new ArrayList<>(repeats.stream().map(it -> Instant.MIN).toList());
     }
 
-    /** Stores the first of each before it returns, so that a mistake is told to whoever starts the service. */
+    /** Stores the first occurrences before it returns, so that a mistake is reported to the caller. */
     void start() throws SQLException {
-        if (!repeats.isEmpty()) {
-            store();
-            thread.start();
+        Instant start = clock.instant();
+        var planner = new RepeatPlanner(service, repeats, start);
+        try {
+            Checked first = check(planner, start);
+            // If the last recurring event was removed, an instance of the previous release may store it again.
+            if (!repeats.isEmpty() || !first.plan().deletes().isEmpty()) {
+                Thread checker = Waits.thread("repeats", () -> run(planner, start, first));
+                thread = checker;
+                checker.start();
+            }
+        } catch (SQLException e) {
+            if (!repeats.isEmpty()) {
+                throw e;
+            }
+            log.warn("Removed recurring events, if any, stay in the outbox until the next start: {}", e.getMessage());
         }
     }
 
-    private void run() throws InterruptedException {
-        while (!closing.isDone()) {
-            Duration wait = PAUSE;
+    private void run(RepeatPlanner planner, Instant start, Checked first) throws InterruptedException {
+        Duration wait = untilNextCheck(first);
+        while (!Waits.happens(closing, wait)) {
             try {
-                wait = Duration.between(clock.instant(), store()).plusMillis(1);
+                wait = untilNextCheck(check(planner, start));
             } catch (SQLException | RuntimeException e) {
-                log.warn("what comes again and again is not stored: {}; trying on", e.getMessage());
+                log.warn("Recurring events could not be stored; retrying in {}: {}", PAUSE, e.getMessage());
+                wait = PAUSE;
             }
-            Waits.happens(closing, wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT);
         }
     }
 
-    /** @return when the next of them is due */
-    private Instant store() throws SQLException {
+    private Duration untilNextCheck(Checked last) {
         Instant now = clock.instant();
-        Instant first = Instant.MAX;
-        for (int i = 0; i < repeats.size(); i++) {
-            Instant due = repeats.get(i).next().apply(now);
-            if (!due.isAfter(now)) {
-                throw new IllegalArgumentException(
-                        "what comes again and again must have a next time after %s, but it was %s".formatted(now, due));
-            }
-            if (!due.equals(stored.get(i))) {
-                store(i, due);
-                stored.set(i, due);
-            }
-            first = due.isBefore(first) ? due : first;
-        }
-        return first;
+        Instant next = last.plan().nextCheck(last.at());
+        return next.isBefore(now.plus(LONGEST_WAIT))
+                ? Duration.between(now, next).plusMillis(1)
+                : LONGEST_WAIT;
     }
 
-    private void store(int repeat, Instant due) throws SQLException {
-        Object event = repeats.get(repeat).event().apply(due);
-        String name = "%s %s %s %s".formatted(service, Events.nameOf(event.getClass()), repeat, due);
-        UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
-        Sql.transact(
-                database,
-                transaction ->
-                        publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid())));
+    private Checked check(RepeatPlanner planner, Instant start) throws SQLException {
+        Checked checked = Sql.transact(database, transaction -> {
+            var rows = RepeatRows.lock(transaction, service, clock.instant());
+            // Read after the lock: a row may have become due, and been claimed, while this instance waited.
+            Instant now = clock.instant();
+            Plan plan = planner.plan(rows, now);
+            apply(transaction, plan, start);
+            return new Checked(plan, now);
+        });
+        planner.committed(checked.plan());
+        for (var row : checked.plan().deletes()) {
+            if (checked.plan().inserts().stream().noneMatch(it -> it.id().equals(row.id()))) {
+                log.info(
+                        "Withdrew the recurring event {} due at {}: it was removed, rescheduled or stored twice",
+                        Objects.requireNonNullElse(row.name(), row.type()),
+                        row.due());
+            }
+        }
+        return checked;
+    }
+
+    private void apply(Connection transaction, Plan plan, Instant start) throws SQLException {
+        for (var row : plan.deletes()) {
+            RepeatRows.delete(transaction, row.id());
+        }
+        for (var insert : plan.inserts()) {
+            var next = insert.occurrence();
+            publisher.storeUntil(
+                    next.due(),
+                    transaction,
+                    insert.id(),
+                    next.event(),
+                    null,
+                    Traces.next(SpanContext.getInvalid()),
+                    RepeatRows.headers(next.name(), start));
+        }
     }
 
     @Override
     public void close() throws InterruptedException {
         closing.complete(null);
-        thread.join();
+        Thread checker = thread;
+        if (checker != null) {
+            checker.join();
+        }
     }
 }

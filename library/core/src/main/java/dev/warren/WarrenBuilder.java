@@ -161,6 +161,18 @@ public final class WarrenBuilder {
         return this;
     }
 
+    /**
+     * Publishes a recurring event like {@link #repeats(UnaryOperator, Function)}, under a name by which later releases
+     * recognize it. Without a name it is recognized by its type, so name recurring events that share a type.
+     *
+     * @param name unique in the service; 1 to 100 characters without {@code #}
+     * @throws IllegalArgumentException if the name is invalid or already used
+     */
+    public WarrenBuilder repeats(String name, UnaryOperator<Instant> next, Function<Instant, ?> event) {
+        service.repeats.add(Repeat.named(name, next, event, service.repeats));
+        return this;
+    }
+
     /** How records become JSON, if not as usual. */
     public WarrenBuilder json(ObjectMapper json) {
         service.json = json;
