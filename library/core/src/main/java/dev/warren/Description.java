@@ -2,18 +2,24 @@ package dev.warren;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.Repeats.Repeat;
-import dev.warren.Warren.Handler;
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.requests.Answer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +29,9 @@ final class Description {
     final String name;
     final Set<Class<?>> published = new LinkedHashSet<>();
     final Set<Class<?>> consumed = new LinkedHashSet<>();
-    final Map<Class<?>, Handler<Object>> handlers = new HashMap<>();
+    final List<HandlerBuilder<?>> handlers = new ArrayList<>();
+    final List<ConsumeInterceptor> consumeInterceptors = new ArrayList<>();
+    final List<PublishInterceptor> publishInterceptors = new ArrayList<>();
     final Map<Class<?>, Retries> retries = new HashMap<>();
     final List<Repeat> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
@@ -45,16 +53,47 @@ final class Description {
 
     Participant participant() {
         var requests = answers.stream().map(it -> it.request().name()).collect(Collectors.toSet());
-        return new Participant(name, noun(), names(consumed.stream()), requests, catchesUp, catchesUp);
+        var service = new Participant(name, noun(), names(consumed.stream()), requests, catchesUp, catchesUp);
+        if (handlers.isEmpty()) {
+            return service;
+        }
+        var queues = new HashMap<String, Set<String>>(Map.of(service.queue(), new HashSet<>()));
+        for (var handler : handlers(Description::notStarted)) {
+            queues.computeIfAbsent(handler.queue(service), queue -> new HashSet<>())
+                    .add(handler.type());
+        }
+        return new Participant(name, service.noun(), service.hears(), requests, catchesUp, catchesUp, queues);
     }
 
-    Set<String> consumedInOrder() {
-        return names(consumed.stream().filter(Events::isOrdered));
+    private static Warren.Transaction notStarted(Invocation invocation) {
+        throw new IllegalStateException("The service is not started");
+    }
+
+    /** @throws IllegalArgumentException if two handlers have the same name but differ in how they run */
+    List<HandlerDefinition> handlers(Function<Invocation, Warren.Transaction> transactions) {
+        var definitions = handlers.stream()
+                .map(it -> it.build(retries.getOrDefault(it.event(), Retries.USUAL), transactions))
+                .toList();
+        var byName = new HashMap<String, HandlerDefinition>();
+        for (var handler : definitions) {
+            var first = byName.computeIfAbsent(handler.name(), name -> handler);
+            if (!Objects.equals(first.givenName(), handler.givenName())) {
+                throw new IllegalArgumentException(
+                        "The name %s belongs to the unnamed handler of that event; choose another"
+                                .formatted(handler.name()));
+            }
+            if (!first.execution().equals(handler.execution())) {
+                throw new IllegalArgumentException(
+                        "Handler %s has different concurrency, batching or transactions for %s and %s; make them equal, or use two names"
+                                .formatted(handler.name(), first.type(), handler.type()));
+            }
+        }
+        return definitions;
     }
 
     void requireHandlers() {
         var without = names(Stream.concat(consumed.stream(), retries.keySet().stream())
-                .filter(event -> !handlers.containsKey(event)));
+                .filter(event -> handlers.stream().noneMatch(it -> it.event().equals(event))));
         if (!without.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s has no handler for %s: add one by on(…), or start it with a decider".formatted(name, without));
@@ -62,11 +101,16 @@ final class Description {
     }
 
     void requireNoHandlers() {
-        var handled = names(Stream.concat(handlers.keySet().stream(), retries.keySet().stream()));
+        var handled =
+                names(Stream.concat(handlers.stream().<Class<?>>map(HandlerBuilder::event), retries.keySet().stream()));
         if (!handled.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s has a decider, and handlers or their retries for %s: name those by consumes(…), and let the decider see to them"
                             .formatted(name, handled));
+        }
+        if (!consumeInterceptors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has a decider, and a ConsumeInterceptor runs only around handlers; remove it".formatted(name));
         }
         var ordered = names(events().types().values().stream().filter(Events::isOrdered));
         if (!ordered.isEmpty()) {

@@ -5,10 +5,15 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.WireProperties;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -16,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -27,16 +33,26 @@ public final class HeldEvents {
     public record Awaited(UUID event, Instant since) {}
 
     private static final String AWAITED = """
-            select waits_for::uuid as event, held_at from held_events as held
+            select waits_for::uuid as inbox_id, held_at, properties from held_events as held
             where not exists (select from held_events where message_id = held.waits_for) order by held_at limit ?""";
 
-    private final Turns turns;
+    /** An awaited event, and the handler that waits for it. */
+    private record Wait(Recipient recipient, Awaited awaited) {}
+
+    private final Participant participant;
+    private final List<HandlerDefinition> handlers;
     private final DataSource database;
     private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private final Clock clock;
 
-    HeldEvents(Participant participant, DataSource database, ServiceRuntime<?, ?, ?, ?, ?> runtime, Clock clock) {
-        this.turns = new Turns(participant);
+    HeldEvents(
+            Participant participant,
+            List<HandlerDefinition> handlers,
+            DataSource database,
+            ServiceRuntime<?, ?, ?, ?, ?> runtime,
+            Clock clock) {
+        this.participant = participant;
+        this.handlers = handlers;
         this.database = database;
         this.runtime = runtime;
         this.clock = clock;
@@ -44,25 +60,53 @@ public final class HeldEvents {
 
     /** What holds others up, the longest wait first. */
     public List<Awaited> awaited(int limit) throws SQLException {
-        return Sql.select(database, AWAITED, row -> new Awaited(row.id("event"), row.time("held_at")), limit);
+        return waits(limit).stream().map(Wait::awaited).toList();
     }
 
-    /** Goes on without an event that will never come, as after a purge of the queue. If it comes all the same, it is taken for a duplicate. */
+    private List<Wait> waits(int limit) throws SQLException {
+        return Sql.select(database, AWAITED, this::waitOf, limit);
+    }
+
+    private Wait waitOf(Row row) throws SQLException {
+        var properties = WireProperties.read(row.bytes("properties"));
+        var recipient = Recipient.of(participant, properties);
+        UUID inboxId = row.id("inbox_id");
+        UUID event = Predecessors.ids(properties).stream()
+                .filter(id -> recipient.inboxId(id).equals(inboxId))
+                .findFirst()
+                .orElse(inboxId);
+        return new Wait(recipient, new Awaited(event, row.time("held_at")));
+    }
+
+    /**
+     * Goes on without an event that will never come, as after a purge of the queue. If it comes all the same, the handlers that waited for it take it
+     * for a duplicate.
+     */
     public void skip(UUID event) throws SQLException {
-        Sql.transact(database, transaction -> new Inbox().insert(transaction, List.of(event), clock.instant()));
-        release(event);
+        var waiting = waits(Integer.MAX_VALUE).stream()
+                .filter(it -> it.awaited().event().equals(event))
+                .map(Wait::recipient)
+                .toList();
+        for (var recipient : waiting.isEmpty() ? List.of(new Recipient(participant, null)) : waiting) {
+            Sql.transact(database, it -> new Inbox().insert(it, List.of(recipient.inboxId(event)), clock.instant()));
+            release(recipient, event);
+        }
     }
 
-    private void release(UUID event) throws SQLException {
+    private void release(Recipient recipient, UUID event) throws SQLException {
         runtime.relay(Sql.transact(database, transaction -> {
-            var successors = turns.release(transaction, List.of(event));
+            var successors = new Turns(participant, recipient.name()).release(transaction, List.of(event));
             new Outbox().insert(transaction, successors, clock.instant());
             return successors;
         }));
     }
 
-    /** From now on these types are handled in order. A new one needs the broker: nobody may wait for what the queue has never got. */
-    void keepOrderOf(Set<String> types, Waits.Task awaitBroker) throws SQLException, InterruptedException {
+    /** Records which types are handled in order. A new one needs the broker: no handler may wait for what its queue has never got. */
+    void keepOrder(Waits.Task awaitBroker) throws SQLException, InterruptedException {
+        Set<String> types = handlers.stream()
+                .filter(HandlerDefinition::ordered)
+                .map(it -> new Turns(participant, it.givenName()).orderedType(it.type()))
+                .collect(Collectors.toSet());
         var before = Sql.transact(database, Turns::types).keySet();
         var names = new Sql.Values("text", types.toArray());
         if (!before.containsAll(types)) {
@@ -74,8 +118,8 @@ public final class HeldEvents {
         }
         if (!types.containsAll(before)) {
             Sql.transact(database, it -> Sql.update(it, "delete from ordered_types where type <> all(?)", names));
-            for (var awaited : awaited(Integer.MAX_VALUE)) {
-                release(awaited.event());
+            for (var wait : waits(Integer.MAX_VALUE)) {
+                release(wait.recipient(), wait.awaited().event());
             }
         }
     }

@@ -4,13 +4,16 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Said;
-import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.outbox.Outbox;
 import io.opentelemetry.api.trace.SpanContext;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +58,8 @@ final class Publisher implements AutoCloseable {
 
     private static final int MOST_FOLLOWED = 10_000;
 
-    private record Followed(Message message, long since) {}
+    /** @param mayBeOpen whether its transaction may still commit if the row is not visible yet */
+    private record Followed(Message message, long since, boolean mayBeOpen) {}
 
     private final EventMessages<Object> messages;
     private final Contract<Object> contract;
@@ -62,6 +67,7 @@ final class Publisher implements AutoCloseable {
     private final Clock clock;
     private final Duration claimAge;
     private final Consumer<List<Message>> relay;
+    private final List<PublishInterceptor> interceptors;
     private final Outbox outbox = new Outbox();
     private final TimeBasedEpochGenerator ids = Generators.timeBasedEpochGenerator();
     private final AtomicLong last = new AtomicLong();
@@ -79,7 +85,9 @@ final class Publisher implements AutoCloseable {
             DataSource database,
             Clock clock,
             Duration claimAge,
-            Consumer<List<Message>> relay) {
+            Consumer<List<Message>> relay,
+            List<PublishInterceptor> interceptors) {
+        this.interceptors = List.copyOf(interceptors);
         this.messages = messages;
         this.contract = contract;
         this.database = database;
@@ -89,18 +97,57 @@ final class Publisher implements AutoCloseable {
         follower.start();
     }
 
-    /** Stores an event with whatever else the transaction changes. */
-    Message store(Connection transaction, Object event, @Nullable UUID causation, SpanContext trace)
+    /**
+     * Stores an event in the caller's transaction, and relays it after the commit.
+     *
+     * @param cause the handler call that publishes it, if any
+     */
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
             throws SQLException {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         long sequence = last.updateAndGet(before -> Math.max(before + 1, micros(now)));
-        var message =
-                write(transaction, ids.construct(now.toEpochMilli()), new Said(event, sequence, now), causation, trace);
+        var said = new Said(event, sequence, now);
+        var message = write(
+                transaction,
+                ids.construct(now.toEpochMilli()),
+                said,
+                causation(cause),
+                trace(cause),
+                intercepted(event, headers));
         if (Events.isOrdered(event.getClass())) {
             message = Predecessors.name(transaction, contract.subject().apply(event), message, now);
         }
         outbox.insertNew(transaction, message, now);
-        return message;
+        if (cause != null && cause.transaction() == transaction) {
+            cause.stored(message);
+        } else {
+            FailPoint.BEFORE_CALLERS_COMMIT.reached();
+            follow(message, true);
+        }
+    }
+
+    /** As {@link #publish}, for an event that goes out once it is due. Returns what {@link #cancel} takes. */
+    UUID publishAt(
+            Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
+            throws SQLException {
+        return storeUntil(
+                due, transaction, ids.generate(), event, causation(cause), trace(cause), intercepted(event, headers));
+    }
+
+    private static @Nullable UUID causation(@Nullable Invocation cause) {
+        return cause == null ? null : cause.messageId();
+    }
+
+    private static SpanContext trace(@Nullable Invocation cause) {
+        return cause == null ? Traces.next(Traces.current()) : cause.trace();
+    }
+
+    private Map<String, String> intercepted(Object event, Map<String, String> given) {
+        var headers = new HashMap<>(given);
+        interceptors.forEach(interceptor -> interceptor.intercept(event, headers));
+        ApplicationHeaders.check(headers);
+        return headers;
     }
 
     /**
@@ -109,35 +156,20 @@ final class Publisher implements AutoCloseable {
      * @return what {@link #cancel} takes
      */
     UUID storeUntil(
-            Instant due, Connection transaction, UUID id, Object event, @Nullable UUID causation, SpanContext trace)
-            throws SQLException {
-        return storeUntil(due, transaction, id, event, causation, trace, Map.of());
-    }
-
-    UUID storeUntil(
             Instant due,
             Connection transaction,
             UUID id,
             Object event,
             @Nullable UUID causation,
             SpanContext trace,
-            Map<String, String> engineHeaders)
+            Map<String, String> headers)
             throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
-        var message = write(transaction, id, new Said(event, micros(time), time), causation, trace);
-        var properties = message.properties();
-        for (var header : engineHeaders.entrySet()) {
-            properties = Headers.with(properties, header.getKey(), header.getValue());
-        }
-        message = new Message(id, message.exchange(), message.routingKey(), properties, message.body());
+        var message = write(transaction, id, new Said(event, micros(time), time), causation, trace, headers);
         outbox.insertUntil(transaction, message, time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
         return id;
-    }
-
-    UUID newId() {
-        return ids.generate();
     }
 
     /** Whether it was there and not due yet. */
@@ -145,14 +177,20 @@ final class Publisher implements AutoCloseable {
         return outbox.cancel(transaction, id, clock.instant());
     }
 
-    private Message write(Connection transaction, UUID id, Said said, @Nullable UUID causation, SpanContext trace)
+    private Message write(
+            Connection transaction,
+            UUID id,
+            Said said,
+            @Nullable UUID causation,
+            SpanContext trace,
+            Map<String, String> headers)
             throws SQLException {
         if (transaction.getAutoCommit()) {
             throw new IllegalStateException(
                     "%s needs a transaction, to be published with what caused it: call setAutoCommit(false) before"
                             .formatted(said.event().getClass().getSimpleName()));
         }
-        var message = messages.write(id, said, causation, trace);
+        var message = messages.write(id, said, causation, trace).withHeaders(headers);
         MessageSize.check(message.properties(), message.body());
         return message;
     }
@@ -161,11 +199,14 @@ final class Publisher implements AutoCloseable {
         return ChronoUnit.MICROS.between(Instant.EPOCH, time);
     }
 
-    /** Relays it as soon as it is committed; never blocks. */
-    void follow(Message stored) {
-        FailPoint.BEFORE_CALLERS_COMMIT.reached();
+    /** Relays those messages of a handler's committed transaction that no savepoint has rolled back; never blocks. */
+    void relayIfCommitted(List<Message> stored) {
+        stored.forEach(message -> follow(message, false));
+    }
+
+    private void follow(Message stored, boolean mayBeOpen) {
         // One that finds no room is for the sweep, like those that find none at the relay.
-        published.offer(new Followed(stored, System.nanoTime()));
+        published.offer(new Followed(stored, System.nanoTime(), mayBeOpen));
     }
 
     private void follow() throws InterruptedException {
@@ -196,7 +237,9 @@ final class Publisher implements AutoCloseable {
             var ids = open.stream().map(it -> it.message().id()).toList();
             var there = new HashSet<>(
                     Sql.select(database, "select id from outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
-            if (!there.isEmpty()) {
+            if (open.stream()
+                    .anyMatch(
+                            it -> it.mayBeOpen() && there.contains(it.message().id()))) {
                 FailPoint.AFTER_CALLERS_COMMIT.reached();
             }
             relay.accept(open.stream()
@@ -204,7 +247,8 @@ final class Publisher implements AutoCloseable {
                     .filter(it -> there.contains(it.id()))
                     .toList());
             long now = System.nanoTime();
-            open.removeIf(it -> there.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
+            open.removeIf(it ->
+                    !it.mayBeOpen() || there.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
             return there.size();
         } catch (SQLException | RuntimeException e) {
             log.warn("what was published waits for the outbox's sweep: {}", e.getMessage());

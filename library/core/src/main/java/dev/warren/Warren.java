@@ -3,14 +3,16 @@ package dev.warren;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.warren.messaging.Commands;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Request;
@@ -54,7 +56,7 @@ public final class Warren implements AutoCloseable {
 
     private final Messaging messaging;
     private final Publisher publisher;
-    private final Handlers handling;
+    private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
 
     private final Description service;
@@ -64,6 +66,7 @@ public final class Warren implements AutoCloseable {
     Warren(Description service, Settings.Source settings, Messaging.Surroundings surroundings) {
         this.service = service;
         this.surroundings = surroundings;
+        definitions = service.handlers(this::transactionOf);
         messaging = new Messaging(settings, surroundings);
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
         var configuration = Settings.read(MessagingConfiguration.class, settings);
@@ -73,13 +76,19 @@ public final class Warren implements AutoCloseable {
                 surroundings.database(),
                 surroundings.clock(),
                 configuration.outbox().claimAge(),
-                relay);
-        handling = new Handlers(service.handlers, service.retries, publisher, relay);
+                relay,
+                service.publishInterceptors);
         repeats = new Repeats(service.name, service.repeats, publisher, surroundings.database(), surroundings.clock());
     }
 
-    Commands<?, ?> serveHandlers(Messaging engine) {
-        return engine.serve(service.participant(), service.contract(), handling, handling);
+    private Transaction transactionOf(Invocation invocation) {
+        return new HandlerTransaction(invocation, publisher);
+    }
+
+    Handlers serveHandlers(Messaging engine) {
+        var application =
+                new Handlers.Application(definitions, service.consumeInterceptors, publisher::relayIfCommitted);
+        return engine.serve(service.participant(), service.contract(), application);
     }
 
     /** Blocks until the tables are there; nothing is left running if it fails. */
@@ -92,7 +101,7 @@ public final class Warren implements AutoCloseable {
             if (!service.answers.isEmpty()) {
                 messaging.answer(formats, service.answers);
             }
-            heldEvents().keepOrderOf(service.consumedInOrder(), () -> awaitBroker(patience));
+            heldEvents().keepOrder(() -> awaitBroker(patience));
             repeats.start();
             return commands;
         } catch (InterruptedException | RuntimeException e) {
@@ -109,8 +118,8 @@ public final class Warren implements AutoCloseable {
     public interface Handler<E> {
 
         /**
-         * Called on one thread, event by event: whatever takes long holds up the next. To have an event put aside at once, and not tried again,
-         * throw a {@link dev.warren.messaging.ContradictionException} with the reason.
+         * Called once for each event, in a transaction of its own unless the handler {@linkplain HandlerBuilder#batch batches}. Whatever it throws
+         * rolls that back and counts as a failed attempt. A {@link dev.warren.messaging.ContradictionException} makes a dead letter at once.
          */
         void handle(E event, Transaction transaction) throws SQLException;
     }
@@ -126,6 +135,21 @@ public final class Warren implements AutoCloseable {
 
         /** Publishes an event because of this one, but later; see {@link Warren#publishAt}. */
         UUID publishAt(Instant due, Object event) throws SQLException;
+
+        /** Returns the id, attempt and headers of the message that is being handled. */
+        default MessageMetadata message() {
+            throw new UnsupportedOperationException(getClass().getName() + " has no message metadata");
+        }
+
+        /** As {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
+        default void publish(Object event, Map<String, String> headers) throws SQLException {
+            throw new UnsupportedOperationException(getClass().getName() + " cannot publish headers");
+        }
+
+        /** As {@link #publishAt(Instant, Object)}, with headers. */
+        default UUID publishAt(Instant due, Object event, Map<String, String> headers) throws SQLException {
+            throw new UnsupportedOperationException(getClass().getName() + " cannot publish headers");
+        }
     }
 
     /** @param name of the service, the same for all its instances: its queue is called so */
@@ -142,13 +166,20 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalArgumentException if the service does not publish such events
      */
     public void publish(Connection transaction, Object event) throws SQLException {
-        var handler = handling.handling(transaction);
-        if (handler != null) {
-            handler.publish(event);
-        } else {
-            var step = Traces.next(Traces.current());
-            publisher.follow(publisher.store(transaction, event, null, step));
-        }
+        publish(transaction, event, Map.of());
+    }
+
+    /**
+     * As {@link #publish(Connection, Object)}, with AMQP headers that handlers find in {@link MessageMetadata#headers()}.
+     *
+     * @throws IllegalArgumentException if a header's name is reserved for Warren, CloudEvents, tracing or the broker
+     */
+    public void publish(Connection transaction, Object event, Map<String, String> headers) throws SQLException {
+        publisher.publish(transaction, event, headers, currentInvocation());
+    }
+
+    private @Nullable Invocation currentInvocation() {
+        return messaging.handlers().map(Handlers::current).orElse(null);
     }
 
     /**
@@ -158,10 +189,13 @@ public final class Warren implements AutoCloseable {
      * @return what {@link #cancel} takes
      */
     public UUID publishAt(Instant due, Connection transaction, Object event) throws SQLException {
-        var handler = handling.handling(transaction);
-        return handler != null
-                ? handler.publishAt(due, event)
-                : publisher.storeUntil(due, transaction, publisher.newId(), event, null, Traces.next(Traces.current()));
+        return publishAt(due, transaction, event, Map.of());
+    }
+
+    /** As {@link #publishAt(Instant, Connection, Object)}, with headers. */
+    public UUID publishAt(Instant due, Connection transaction, Object event, Map<String, String> headers)
+            throws SQLException {
+        return publisher.publishAt(due, transaction, event, headers, currentInvocation());
     }
 
     /**
@@ -200,6 +234,28 @@ public final class Warren implements AutoCloseable {
         }
     }
 
+    /**
+     * Pauses a handler in this instance, until {@link #resume} or a restart. Calls that have started finish. Its messages
+     * wait on the broker or go to other instances, and no attempt is counted.
+     *
+     * @param handler its name, or the event's name for an unnamed handler
+     * @throws IllegalArgumentException if there is no such handler
+     */
+    public void pause(String handler) throws InterruptedException {
+        handlers().pause(handler);
+    }
+
+    /** Resumes a {@linkplain #pause paused} handler. One without its own queue gets its messages again within 10 seconds. */
+    public void resume(String handler) {
+        handlers().resume(handler);
+    }
+
+    private Handlers handlers() {
+        return messaging
+                .handlers()
+                .orElseThrow(() -> new IllegalArgumentException(service.name + " has a decider and no handlers"));
+    }
+
     /** Which instances of which services are alive, by their heartbeats. */
     public Registry registry() {
         return messaging.registry().orElseThrow();
@@ -209,6 +265,7 @@ public final class Warren implements AutoCloseable {
     public HeldEvents heldEvents() {
         return new HeldEvents(
                 service.participant(),
+                definitions,
                 surroundings.database(),
                 messaging.runtime().orElseThrow(),
                 surroundings.clock());
@@ -229,9 +286,16 @@ public final class Warren implements AutoCloseable {
         return messaging.isReady();
     }
 
-    /** Takes no more events, finishes those that were taken, and empties the outbox. */
+    /**
+     * Stops the service. No further handler starts. Running ones get {@code messaging.handlers.shutdown-timeout}, 10 seconds by default, to
+     * commit; after that they are interrupted and rolled back. All other messages return to their queues, and the outbox is emptied.
+     */
     @Override
     public void close() throws InterruptedException {
+        // First, because handlers publish.
+        if (messaging.handlers().isPresent()) {
+            messaging.handlers().get().close();
+        }
         repeats.close();
         publisher.close();
         messaging.close();

@@ -8,12 +8,14 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Repeats.Repeat;
 import dev.warren.Warren.Handler;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Messaging.Surroundings;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
@@ -39,7 +41,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -113,13 +117,52 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** Handles events of a type, whoever publishes them. */
-    @SuppressWarnings("unchecked") // by their class, events find the handler that was given for it
+    /** Adds the unnamed handler of an event type, with default options: one transaction for each event, on the shared thread. */
     public <E> WarrenBuilder on(Class<E> event, Handler<? super E> handler) {
-        if (service.handlers.putIfAbsent(event, (Handler<Object>) handler) != null) {
-            throw new IllegalArgumentException("%s has a handler already".formatted(event.getName()));
+        return handler(event, options -> options.transactional(handler));
+    }
+
+    /**
+     * Adds the unnamed handler of an event type, with options. It has the same inbox entries as one added by {@link #on}, so
+     * a release can change its options without handling an event twice.
+     *
+     * @throws IllegalArgumentException if the type already has an unnamed handler
+     */
+    public <E> WarrenBuilder handler(Class<E> event, Consumer<HandlerBuilder<E>> options) {
+        return add(new HandlerBuilder<>(null, event), options);
+    }
+
+    /**
+     * Adds a named handler, which has its own queue, inbox entries, retries and dead letters. An event may have any number
+     * of them, and one name may handle several event types. The name is stored, so a renamed handler is a new one.
+     *
+     * @throws IllegalArgumentException if the name is not valid, or already has a handler for this type
+     */
+    public <E> WarrenBuilder handler(String name, Class<E> event, Consumer<HandlerBuilder<E>> options) {
+        return add(new HandlerBuilder<>(Objects.requireNonNull(name, "name"), event), options);
+    }
+
+    private <E> WarrenBuilder add(HandlerBuilder<E> handler, Consumer<HandlerBuilder<E>> options) {
+        if (service.handlers.stream()
+                .anyMatch(it -> it.event().equals(handler.event()) && Objects.equals(it.name(), handler.name()))) {
+            throw new IllegalArgumentException("%s has a handler already%s; give each further handler its own name"
+                    .formatted(handler.event().getName(), handler.name() == null ? "" : " named " + handler.name()));
         }
-        return consumes(event);
+        options.accept(handler);
+        service.handlers.add(handler);
+        return consumes(handler.event());
+    }
+
+    /** Adds an interceptor around every handler. The one added first is the outermost. */
+    public WarrenBuilder consumeInterceptor(ConsumeInterceptor interceptor) {
+        service.consumeInterceptors.add(Objects.requireNonNull(interceptor, "interceptor"));
+        return this;
+    }
+
+    /** Adds an interceptor for {@code publish} and {@code publishAt}. Interceptors run in the order they were added. */
+    public WarrenBuilder publishInterceptor(PublishInterceptor interceptor) {
+        service.publishInterceptors.add(Objects.requireNonNull(interceptor, "interceptor"));
+        return this;
     }
 
     /** The events that the {@linkplain #start(Decider, States) decider} of this service gets. */
@@ -128,7 +171,7 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** How events of a type are tried again when their handler fails, if not {@linkplain Retries#USUAL as usual}. */
+    /** Sets the retries for those handlers of an event type that have none of their own. The default is {@link Retries#USUAL}. */
     public WarrenBuilder retries(Class<?> event, Retries retries) {
         service.retries.put(event, retries);
         return this;

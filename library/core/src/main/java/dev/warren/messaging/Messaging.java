@@ -8,6 +8,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Bindings;
@@ -18,6 +19,11 @@ import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetterSettings;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.handlers.Environment;
+import dev.warren.messaging.handlers.HandlerSettings;
+import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.handlers.NoDecider;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
@@ -31,6 +37,7 @@ import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.retention.AgedRows;
 import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retention.RetentionSettings;
+import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.topology.Declaration;
@@ -72,6 +79,7 @@ public final class Messaging implements AutoCloseable {
             OutboxConfiguration.class,
             RegistryConfiguration.class,
             MigrationsConfiguration.class,
+            HandlerSettings.class,
             DeadLetterSettings.class,
             RequestSettings.class,
             RetentionSettings.class,
@@ -80,6 +88,7 @@ public final class Messaging implements AutoCloseable {
     private final Surroundings surroundings;
     private final MessagingConfiguration configuration;
     private final DeadLetterSettings deadLetterSettings;
+    private final HandlerSettings handlerSettings;
     private final RetentionSettings retention;
     private final RequestSettings requestSettings;
     private final TopologySettings topology;
@@ -88,6 +97,8 @@ public final class Messaging implements AutoCloseable {
     private @Nullable ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private @Nullable Participant participant;
     private @Nullable Declaration declaration;
+    private @Nullable Bindings bindings;
+    private volatile Optional<Handlers> handlers = Optional.empty();
     private @Nullable Links links;
     private @Nullable Registry registry;
     private @Nullable DeadLetters deadLetters;
@@ -136,6 +147,7 @@ public final class Messaging implements AutoCloseable {
         this.surroundings = surroundings;
         configuration = Settings.read(MessagingConfiguration.class, settings);
         deadLetterSettings = Settings.read(DeadLetterSettings.class, settings);
+        handlerSettings = Settings.read(HandlerSettings.class, settings);
         retention = Settings.read(RetentionSettings.class, settings);
         requestSettings = Settings.read(RequestSettings.class, settings);
         topology = Settings.read(TopologySettings.class, settings);
@@ -153,7 +165,7 @@ public final class Messaging implements AutoCloseable {
     /** Starts a service that has no effects; see {@link #serve(Participant, Contract, Decider, States, Effects)}. */
     public <E, K extends Comparable<K>, S, I> Commands<I, S> serve(
             Participant participant, Contract<E> contract, Decider<K, S, I, Void> decider, States<K, S, I> states) {
-        return start(new Service<>(participant, contract, decider, states, Optional.empty()));
+        return start(new Service<>(participant, contract, decider, states, Optional.empty()), null);
     }
 
     /**
@@ -167,10 +179,19 @@ public final class Messaging implements AutoCloseable {
             Decider<K, S, I, F> decider,
             States<K, S, I> states,
             Effects<I, F> effects) {
-        return start(new Service<>(participant, contract, decider, states, Optional.of(effects)));
+        return start(new Service<>(participant, contract, decider, states, Optional.of(effects)), null);
     }
 
-    private <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(Service<E, K, S, I, F> service) {
+    /** Starts a service whose events go to handlers instead of a decider. Applications use {@code Warren.service}. */
+    @API(status = API.Status.INTERNAL)
+    public Handlers serve(Participant participant, Contract<?> contract, Handlers.Application application) {
+        var none = new NoDecider();
+        start(new Service<>(participant, contract, none, none, Optional.empty()), application);
+        return handlers.orElseThrow();
+    }
+
+    private <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
+            Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
         if (runtime != null) {
             throw new IllegalStateException("one process serves one participant, and this one serves already");
         }
@@ -184,7 +205,10 @@ public final class Messaging implements AutoCloseable {
         ConnectionFactory broker = surroundings.broker();
         var management = new Management(
                 configuration.managementUri(), broker.getVirtualHost(), broker.getUsername(), broker.getPassword());
-        var bindings = new Bindings(service.participant(), management, configuration.bindingsInterval(), clock);
+        Optional<Bindings.Declarer> declarer = Optional.ofNullable(declaration).map(it -> it::declareMissing);
+        bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
+        var machine = new Machine.Real(clock, surroundings.tracing());
+        handlers = Optional.ofNullable(application).map(it -> newHandlers(it, service.contract(), machine));
         var started = new ServiceRuntime<>(
                 service,
                 configuration,
@@ -193,7 +217,9 @@ public final class Messaging implements AutoCloseable {
                 links,
                 bindings,
                 meters,
-                new Machine.Real(clock, surroundings.tracing()));
+                machine,
+                this::isConsumedByPeer,
+                handlers.map(QueueConsumer.class::cast));
         if (configuration.migrations().only()) {
             migrateAndEnd(started);
         }
@@ -201,7 +227,7 @@ public final class Messaging implements AutoCloseable {
                 service.participant(),
                 database,
                 started::relay,
-                started::rehearse,
+                handlers.map(Handlers::trial).orElse(started::rehearse),
                 new DeadLetters.Settings(
                         retention.inbox(),
                         deadLetterSettings.redriveRate(),
@@ -226,6 +252,29 @@ public final class Messaging implements AutoCloseable {
         registry.start();
         cleaner.start(() -> started.databaseTrouble() == null && clock.isShared());
         return started.commands();
+    }
+
+    private Handlers newHandlers(Handlers.Application application, Contract<?> contract, Machine machine) {
+        Participant service = served(participant);
+        var environment = new Environment(
+                service,
+                surroundings.database(),
+                surroundings.transactions(),
+                machine,
+                messages -> served(runtime).relay(messages),
+                application.relayIfCommitted());
+        var source = new Handlers.Source(
+                served(links).consuming(),
+                served(bindings),
+                new EventMessages<>(service, contract),
+                new UnknownTypes(service, this::isConsumedByPeer));
+        return new Handlers(application, environment, source, configuration, handlerSettings, surroundings.meters());
+    }
+
+    private boolean isConsumedByPeer(String type) {
+        return served(registry).instances().stream()
+                .anyMatch(it -> it.service().equals(served(participant).name())
+                        && it.profile().consumes().contains(type));
     }
 
     /** The tables are there. Nothing is given up, claimed or cleaned before it is known what time it is. */
@@ -331,8 +380,9 @@ public final class Messaging implements AutoCloseable {
         }
     }
 
-    private static void declare(Declaration declaration, Connection connection) throws IOException {
+    private void declare(Declaration declaration, Connection connection) throws IOException {
         try {
+            served(bindings).declare(connection);
             declaration.on(connection);
         } catch (IOException | RuntimeException e) {
             connection.abort();
@@ -343,6 +393,12 @@ public final class Messaging implements AutoCloseable {
     /** The running service, if one was started. */
     public Optional<ServiceRuntime<?, ?, ?, ?, ?>> runtime() {
         return Optional.ofNullable(runtime);
+    }
+
+    /** The service's handlers; empty if it has a decider. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Handlers> handlers() {
+        return handlers;
     }
 
     /** Who is alive, as this instance hears it; empty before a service was started. */
@@ -380,6 +436,8 @@ public final class Messaging implements AutoCloseable {
         serving.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
         details.put("clock", clockTrouble().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
+        served(bindings).lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        handlers.ifPresent(it -> it.describe(details));
         return details;
     }
 
@@ -389,6 +447,9 @@ public final class Messaging implements AutoCloseable {
         surroundings.clock().close();
         if (runtime != null) {
             served(registry).close();
+            if (handlers.isPresent()) {
+                handlers.get().close();
+            }
             if (answering.isPresent()) {
                 answering.get().close();
             }

@@ -2,8 +2,11 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apiguardian.api.API;
 
@@ -16,14 +19,30 @@ import org.apiguardian.api.API;
  * @param answers the requests it answers, for example {@code user.lookup.v1}
  * @param readsJournal whether it may read what all have said
  * @param catchesUp whether it learns from history: see {@link #catchingUp}
+ * @param queues the event types that are bound to each queue it consumes: {@link #queue()} and those of its handlers
  */
 @API(status = STABLE)
 public record Participant(
-        String name, String noun, Set<String> hears, Set<String> answers, boolean readsJournal, boolean catchesUp) {
+        String name,
+        String noun,
+        Set<String> hears,
+        Set<String> answers,
+        boolean readsJournal,
+        boolean catchesUp,
+        Map<String, Set<String>> queues) {
 
     public Participant {
         hears = Set.copyOf(hears);
         answers = Set.copyOf(answers);
+        var sorted = new TreeMap<String, Set<String>>();
+        queues.forEach((queue, types) -> sorted.put(queue, Set.copyOf(types)));
+        queues = Collections.unmodifiableMap(sorted);
+    }
+
+    /** One that consumes everything from its {@link #queue()}. */
+    public Participant(
+            String name, String noun, Set<String> hears, Set<String> answers, boolean readsJournal, boolean catchesUp) {
+        this(name, noun, hears, answers, readsJournal, catchesUp, Map.of(name + ".events", hears));
     }
 
     /** One that answers no requests. */
@@ -38,7 +57,7 @@ public record Participant(
 
     /** The same, with the right to read the journal. */
     public Participant readingJournal() {
-        return new Participant(name, noun, hears, answers, true, catchesUp);
+        return new Participant(name, noun, hears, answers, true, catchesUp, queues);
     }
 
     /**
@@ -46,7 +65,7 @@ public record Participant(
      * before it goes on live, and it learns from what is replayed to it later. Others learn nothing from what is told again.
      */
     public Participant catchingUp() {
-        return new Participant(name, noun, hears, answers, true, true);
+        return new Participant(name, noun, hears, answers, true, true, queues);
     }
 
     /** The topic exchange that this service alone publishes its events to. */
@@ -54,9 +73,14 @@ public record Participant(
         return noun + ".events";
     }
 
-    /** The quorum queue with everything this service hears. */
+    /** The quorum queue of the service's decider or default handlers. */
     public String queue() {
         return name + ".events";
+    }
+
+    /** The quorum queue of a handler that has its own. Its suffix makes the policy for event queues apply. */
+    public String handlerQueue(String handler) {
+        return name + ".handler." + handler + ".events";
     }
 
     /** The direct exchange in front of the queues that only this service writes to. */
@@ -79,9 +103,18 @@ public record Participant(
         return name + ".requests";
     }
 
-    /** What the queue is bound to, in the order of the types. */
+    /** The bindings of all its queues together, in the order of the types. */
     public List<Binding> bindings() {
-        return new TreeSet<>(hears)
+        return bindingsFor(hears);
+    }
+
+    /** The bindings of one of its {@link #queues}, in the order of the types. */
+    public List<Binding> bindings(String queue) {
+        return bindingsFor(queues.getOrDefault(queue, Set.of()));
+    }
+
+    private static List<Binding> bindingsFor(Set<String> types) {
+        return new TreeSet<>(types)
                 .stream().map(type -> new Binding(exchangeOf(type), type)).toList();
     }
 

@@ -3,32 +3,25 @@ package dev.warren.spring;
 import dev.warren.Event;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Settings;
-import java.lang.reflect.Method;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /** What an application says of itself by its beans, its records and its properties. */
 record Application(ConfigurableListableBeanFactory beans, Environment environment, TransactionOperations transactions) {
@@ -41,9 +34,12 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                     "spring.application.name must be set: the application's queue is called so, for all its instances");
         }
         var builder = Warren.service(name);
-        var consumed = listeners();
-        consumed.forEach((event, listener) -> builder.on(event, (it, transaction) -> call(listener, it)));
-        builder.publishes(published(consumed.keySet()));
+        var listeners = ListenerMethod.findAll(beans);
+        listeners.forEach(listener -> listener.addTo(builder, listeners, transactions));
+        builder.publishes(
+                published(listeners.stream().map(ListenerMethod::event).collect(Collectors.toSet())));
+        beans.getBeanProvider(ConsumeInterceptor.class).orderedStream().forEach(builder::consumeInterceptor);
+        beans.getBeanProvider(PublishInterceptor.class).orderedStream().forEach(builder::publishInterceptor);
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .forEach(setting -> Binder.get(environment)
@@ -51,42 +47,6 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                         .ifBound(value -> builder.set(setting.name(), value)));
         beans.getBeanProvider(WarrenCustomizer.class).orderedStream().forEach(it -> it.customize(builder));
         return builder;
-    }
-
-    private record Listener(String bean, Method method) {}
-
-    private Map<Class<?>, Listener> listeners() {
-        var listeners = new LinkedHashMap<Class<?>, Listener>();
-        for (String bean : beans.getBeanNamesForType(Object.class, false, false)) {
-            Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
-            if (type == null) {
-                continue;
-            }
-            MetadataLookup<Boolean> marked =
-                    method -> AnnotatedElementUtils.hasAnnotation(method, WarrenListener.class) ? true : null;
-            for (Method method : MethodIntrospector.selectMethods(type, marked).keySet()) {
-                if (method.getParameterCount() != 1) {
-                    throw new IllegalStateException("%s must take one event, and nothing else".formatted(method));
-                }
-                var other = listeners.putIfAbsent(method.getParameterTypes()[0], new Listener(bean, method));
-                if (other != null) {
-                    throw new IllegalStateException(
-                            "an event has one listener, but %s and %s take the same".formatted(other.method(), method));
-                }
-            }
-        }
-        return listeners;
-    }
-
-    /** As if it were alone in the transaction: what it leaves to JPA is stored before the next event is handled, and its own failure. */
-    private void call(Listener listener, Object event) {
-        transactions.executeWithoutResult(status -> {
-            Object bean = beans.getBean(listener.bean());
-            Method method = AopUtils.selectInvocableMethod(listener.method(), bean.getClass());
-            ReflectionUtils.makeAccessible(method);
-            ReflectionUtils.invokeMethod(method, bean, event);
-            status.flush();
-        });
     }
 
     /**

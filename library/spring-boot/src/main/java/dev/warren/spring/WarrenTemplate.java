@@ -10,6 +10,7 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -59,8 +60,13 @@ public final class WarrenTemplate implements SmartLifecycle {
      * @throws IllegalArgumentException if the application does not publish such events
      */
     public void publish(Object event) {
+        publish(event, Map.of());
+    }
+
+    /** As {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
+    public void publish(Object event, Map<String, String> headers) {
         inTransaction("publish " + event.getClass().getSimpleName(), transaction -> {
-            warren().publish(transaction, event);
+            warren().publish(transaction, event, headers);
             return event;
         });
     }
@@ -71,7 +77,13 @@ public final class WarrenTemplate implements SmartLifecycle {
      * @return what {@link #cancel} takes
      */
     public UUID publishAt(Instant due, Object event) {
-        return inTransaction("publish " + event.getClass().getSimpleName(), it -> warren().publishAt(due, it, event));
+        return publishAt(due, event, Map.of());
+    }
+
+    /** As {@link #publishAt(Instant, Object)}, with headers. */
+    public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
+        return inTransaction(
+                "publish " + event.getClass().getSimpleName(), it -> warren().publishAt(due, it, event, headers));
     }
 
     /** Takes back what {@link #publishAt} was to publish, with the caller's transaction; false if it was due already. */
@@ -84,7 +96,7 @@ public final class WarrenTemplate implements SmartLifecycle {
         return warren().deadLetters();
     }
 
-    /** The engine itself, for requests, the registry and held events. */
+    /** The engine itself, for requests, the registry, held events and pausing listeners. */
     public Warren warren() {
         Warren warren = started.getNow(null);
         if (warren == null) {
@@ -151,7 +163,7 @@ public final class WarrenTemplate implements SmartLifecycle {
         }
     }
 
-    /** Takes no more events, finishes those that were taken, and empties the outbox. */
+    /** See {@link Warren#close()}. */
     @Override
     public void stop() {
         running = false;

@@ -2,7 +2,6 @@ package dev.warren.messaging.batch;
 
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Replays;
@@ -52,12 +51,6 @@ sealed interface Arrival<I, S> {
 
     static <I, S> Arrival<I, S> of(
             Delivery delivery, EventMessages<?> messages, Decider<?, S, I, ?> decider, Span span) {
-        var whole = MessageSize.wholeBody(delivery.properties());
-        if (whole.isPresent()) {
-            var reason = "its body had %s bytes, and %s are the most: only the first %s are kept"
-                    .formatted(whole.get(), MessageSize.LARGEST_BODY, delivery.body().length);
-            return new Unhandled<>(delivery, Failure.permanent(reason), span);
-        }
         try {
             var heard = messages.read(delivery.properties(), delivery.body());
             I input = decider.hear(heard.event(), heard.sequence());

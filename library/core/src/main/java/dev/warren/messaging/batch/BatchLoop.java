@@ -19,6 +19,7 @@ import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +125,11 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             var span = machine.tracing().processing(service.participant().queue(), delivery);
             intake.add(Arrival.of(messages.identified(delivery), messages, service.decider(), span));
         }
+    }
+
+    /** Takes a delivery that is not decided about, but copied to a retry queue or the dead letters; never blocks. */
+    void fail(Delivery delivery, Failure failure) {
+        intake.add(new Arrival.Unhandled<>(delivery, failure, Span.getInvalid()));
     }
 
     /** Takes a delivery about which nothing is to be decided; never blocks. */
@@ -262,7 +268,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                     continue;
                 }
                 if (kind != Failures.REJECTED) {
-                    outcomes.collisions.increment();
+                    outcomes.meters.collisions.increment();
                 }
                 if (kind == Failures.REJECTED || ++tries == TRIES) {
                     log.warn("a batch of {} failed and is tried one by one: {}", batch.size(), Failures.reason(e));
@@ -310,7 +316,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                         return;
                     }
                 } else if (kind == Failures.COLLISION) {
-                    outcomes.collisions.increment();
+                    outcomes.meters.collisions.increment();
                     pause();
                 } else if (kind == Failures.REJECTED || ++taken >= TRIES) {
                     var instead = giveUp(arrival == null ? one : arrival, e);
@@ -328,12 +334,12 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
 
     /** What to try instead of an arrival that fails even alone, or null if there is nothing more to be done about it. */
     private @Nullable Arrival<I, S> giveUp(Arrival<I, S> arrival, Throwable cause) {
-        String reason = BatchTransaction.reason(cause);
+        String reason = Failure.reasonOf(cause);
         return switch (arrival) {
             case Arrival.Event<I, S> event ->
                 new Arrival.Unhandled<>(
                         event.delivery(),
-                        failure(cause, reason).retried(service.decider().retries(event.input())),
+                        failure(cause, reason).retried(service.decider().retries(event.input()), cause),
                         event.span());
             // Its copy is the last resort: there is nothing to do but to try on.
             case Arrival.Unhandled<I, S> unhandled -> {

@@ -3,15 +3,11 @@ package dev.warren.messaging.batch;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.BatchLoop.Surroundings;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -21,7 +17,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +74,6 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             throws SQLException {
         var states = service.states();
         var arrivals = new ArrayList<>(unhandled(transaction, batch, now));
-        var released = holdBack(transaction, arrivals, now);
         if (room > 0) {
             arrivals.addAll(deadlines.find(transaction, now, room));
         }
@@ -87,7 +81,6 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.participant(), service.decider(), messages, loaded, now);
         arrivals.forEach(fold::add);
-        fold.out.addAll(released);
         database().inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
             states.save(transaction, fold.changes());
@@ -118,37 +111,6 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
                 .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event)
                         || fresh.remove(event.heard().id()))
                 .toList();
-    }
-
-    /**
-     * Replaces the events whose turn has not come.
-     *
-     * @return those that were held back for the others
-     */
-    private List<Message> holdBack(Connection transaction, List<Arrival<I, S>> arrivals, Instant now)
-            throws SQLException {
-        var ordered = new LinkedHashMap<UUID, Delivery>();
-        for (var arrival : arrivals) {
-            if (arrival instanceof Arrival.Event<I, S> event
-                    && Predecessors.areNamed(event.delivery().properties())) {
-                ordered.put(event.heard().id(), event.delivery());
-            }
-        }
-        if (ordered.isEmpty()) {
-            return List.of();
-        }
-        var turns = new Turns(service.participant()).admit(transaction, ordered, now);
-        database().inbox().remove(transaction, turns.held());
-        arrivals.replaceAll(arrival -> arrival instanceof Arrival.Event<I, S> event
-                        && turns.held().contains(event.heard().id())
-                ? new Arrival.Skipped<>(event.delivery(), () -> {})
-                : arrival);
-        return turns.released();
-    }
-
-    /** Why an arrival has failed the transaction, for its dead letter. */
-    static String reason(Throwable cause) {
-        return (cause instanceof SQLException ? "cannot be stored: " : "cannot be handled: ") + Failures.reason(cause);
     }
 
     /** It is committed: whatever fails here must not have the batch decided again. */
@@ -200,10 +162,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         var id = event.heard().id();
         return database().run(connection -> database().suspects().mayBeTried(connection, id, now))
                 ? arrival
-                : new Arrival.Unhandled<>(
-                        event.delivery(),
-                        Failure.permanent("came back again and again: whoever handles it dies"),
-                        event.span());
+                : new Arrival.Unhandled<>(event.delivery(), Failure.CRASH_SUSPECT, event.span());
     }
 
     /** Nobody died of it. */

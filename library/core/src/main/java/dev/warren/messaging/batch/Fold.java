@@ -188,7 +188,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     private void failed(Arrival<I, S> arrival, RuntimeException failure, Failure why) {
         var retries = arrival.about().map(decider::retries).orElse(why.retries());
         var copy = arrival.delivered()
-                .map(delivery -> FailedMessages.copy(participant, delivery, why.retried(retries), now))
+                .map(delivery -> FailedMessages.copy(participant, delivery, why.retried(retries, failure), now))
                 .orElse(null);
         if (copy != null) {
             out.add(copy.message());

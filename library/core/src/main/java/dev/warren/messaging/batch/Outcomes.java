@@ -4,19 +4,12 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.Fold.Outcome;
 import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.tracing.Tracing;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,61 +25,22 @@ final class Outcomes<I, S> {
 
     private static final AttributeKey<List<String>> SAID = AttributeKey.stringArrayKey("warren.said");
 
-    private static final Duration[] CRITICAL_TIMES = LongStream.of(5, 25, 100, 500, 2_500, 10_000, 60_000, 300_000)
-            .mapToObj(Duration::ofMillis)
-            .toArray(Duration[]::new);
-
     private final Executor threads;
-    private final DistributionSummary size;
-    private final Counter handled;
-    private final Counter duplicates;
-    private final Counter retried;
-    private final Counter parked;
-    private final Counter replaysLeftAlone;
-    final Counter collisions;
-
-    /** By the type that was heard; there from the start, so that what was never heard is 0 and not absent. */
-    private final Map<String, Timer> criticalTimes;
+    final MessageMeters meters;
 
     Outcomes(MeterRegistry registry, Participant participant, Executor threads) {
         this.threads = threads;
-        size = DistributionSummary.builder("warren.batch.size")
-                .description("Inputs decided about in one transaction")
-                .serviceLevelObjectives(1, 4, 16, 64, 256)
-                .register(registry);
-        handled = counter(registry, "warren.messages.handled", "Messages whose effect is committed");
-        duplicates =
-                counter(registry, "warren.messages.duplicate", "Messages skipped because they were handled before");
-        retried = counter(registry, "warren.messages.retried", "Messages that failed and are tried again");
-        parked = counter(registry, "warren.messages.parked", "Messages that went to the dead letters");
-        replaysLeftAlone = counter(
-                registry,
-                "warren.replays.left.alone",
-                "Replayed messages that were kept from changing anything: nobody learns from them here, or they ask for an effect");
-        collisions = counter(
-                registry, "warren.batch.collisions", "Batches decided again because another instance was faster");
-        criticalTimes = participant.hears().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        type -> type,
-                        type -> Timer.builder("warren.critical.time")
-                                .description("From the moment an event happened until its effect here was committed")
-                                .tags("queue", participant.queue(), "type", type)
-                                .serviceLevelObjectives(CRITICAL_TIMES)
-                                .register(registry)));
-    }
-
-    private static Counter counter(MeterRegistry registry, String name, String description) {
-        return Counter.builder(name).description(description).register(registry);
+        this.meters = new MessageMeters(registry, participant);
     }
 
     /** Tells of a whole batch; those who wait come first. */
     void tell(Fold<?, S, I, ?> fold, List<Arrival<I, S>> batch, Instant committed) {
         fold.outcomes.forEach(this::answer);
         if (!batch.isEmpty()) {
-            size.record(batch.size());
-            duplicates.increment(batch.size() - fold.seenTo());
+            meters.batchSize.record(batch.size());
+            meters.duplicates.increment(batch.size() - fold.seenTo());
         }
-        replaysLeftAlone.increment(fold.replaysLeftAlone());
+        meters.replaysLeftAlone.increment(fold.replaysLeftAlone());
         for (var outcome : fold.outcomes) {
             end(outcome);
             time(outcome, committed);
@@ -109,7 +63,7 @@ final class Outcomes<I, S> {
             }
         } else if (outcome.arrival().delivered().isPresent()) {
             var copy = outcome.copy();
-            (copy == null ? handled : copy.parked() ? parked : retried).increment();
+            (copy == null ? meters.handled : copy.parked() ? meters.parked : meters.retried).increment();
         }
         // Last: whatever becomes of a log line, whoever waits is answered.
         log(outcome);
@@ -162,6 +116,9 @@ final class Outcomes<I, S> {
         if (copy == null) {
             return "refused";
         }
+        if (copy.attempt() == 0) {
+            return "postponed";
+        }
         return copy.parked() ? "parked" : again.formatted(copy.attempt());
     }
 
@@ -189,12 +146,8 @@ final class Outcomes<I, S> {
     void time(Outcome<?, ?> outcome, Instant committed) {
         if (outcome.failure() == null
                 && outcome.arrival() instanceof Arrival.Event<?, ?> event
-                && event.replay().isEmpty()
-                && event.heard().at() != null
-                && criticalTimes.containsKey(event.heard().type())) {
-            Duration taken = Duration.between(event.heard().at(), committed);
-            // The clocks of two machines differ, and a negative time would not be counted at all.
-            criticalTimes.get(event.heard().type()).record(taken.isNegative() ? Duration.ZERO : taken);
+                && event.replay().isEmpty()) {
+            meters.time(event.heard(), committed);
         }
     }
 }

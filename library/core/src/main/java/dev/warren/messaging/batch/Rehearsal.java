@@ -1,14 +1,11 @@
 package dev.warren.messaging.batch;
 
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.tracing.Tracing;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -22,12 +19,6 @@ record Rehearsal<I, S>(BatchTransaction<?, S, I, ?> batches) {
 
     /** The one way to a rollback that every manager of transactions knows. */
     private static final class Over extends RuntimeException {}
-
-    /** They came from a table, and are never acknowledged. */
-    private static final Channel NO_CHANNEL = (Channel) Proxy.newProxyInstance(
-            Channel.class.getClassLoader(), new Class<?>[] {Channel.class}, (channel, method, arguments) -> {
-                throw new UnsupportedOperationException("a rehearsal has no channel");
-            });
 
     /** The reason of each that fails. A letter sees what those before it have stored, back to the last that broke a transaction. */
     List<String> failures(List<DeadLetter> letters) throws SQLException {
@@ -46,7 +37,7 @@ record Rehearsal<I, S>(BatchTransaction<?, S, I, ?> batches) {
                     throw e;
                 }
                 if (left.poll() != null) {
-                    reasons.add(BatchTransaction.reason(e));
+                    reasons.add(FailedMessages.Failure.reasonOf(e));
                 }
             }
         }
@@ -56,13 +47,7 @@ record Rehearsal<I, S>(BatchTransaction<?, S, I, ?> batches) {
     private Optional<String> failure(Connection transaction, DeadLetter letter) throws SQLException {
         var service = batches.service();
         var machine = batches.surroundings().machine();
-        var envelope = new Envelope(
-                0,
-                false,
-                service.participant().ownExchange(),
-                service.participant().queue());
-        var delivery =
-                batches.messages().identified(new Delivery(NO_CHANNEL, envelope, letter.properties(), letter.body()));
+        var delivery = batches.messages().identified(Delivery.stored(letter.properties(), letter.body()));
         var span = Tracing.none().processing(service.participant().queue(), delivery);
         var arrival = Arrival.of(delivery, batches.messages(), service.decider(), span);
         return batches.store(transaction, List.of(arrival), 0, machine.now()).outcomes.stream()

@@ -10,6 +10,7 @@ import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
 import dev.warren.messaging.broker.Bindings;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Listener;
@@ -24,6 +25,7 @@ import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,6 +36,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,8 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Listener listener;
     private final Optional<CatchUp> catchUp;
     private final BatchLoop<E, K, S, I, F> loop;
+    private final UnknownTypes unknownTypes;
+    private final Optional<QueueConsumer> handlers;
     private volatile @Nullable Thread thread;
     private final CountDownLatch stopping = new CountDownLatch(1);
 
@@ -84,6 +90,36 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Bindings bindings,
             MeterRegistry meters,
             Machine machine) {
+        this(
+                service,
+                configuration,
+                database,
+                transactions,
+                links,
+                bindings,
+                meters,
+                machine,
+                type -> false,
+                Optional.empty());
+    }
+
+    /**
+     * @param consumedByPeer whether another instance of the service consumes a type
+     * @param handlers consume the messages, if the service has no decider
+     */
+    public ServiceRuntime(
+            Service<E, K, S, I, F> service,
+            MessagingConfiguration configuration,
+            DataSource database,
+            Transactions transactions,
+            Links links,
+            Bindings bindings,
+            MeterRegistry meters,
+            Machine machine,
+            Predicate<String> consumedByPeer,
+            Optional<QueueConsumer> handlers) {
+        this.unknownTypes = new UnknownTypes(service.participant(), consumedByPeer);
+        this.handlers = handlers;
         this.preparation = new Preparation(new Migrations(database, configuration.migrations()));
         this.consuming = links.consuming();
         this.bindings = bindings;
@@ -97,16 +133,29 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         this.loop = new BatchLoop<>(
                 service, configuration, new BatchLoop.Surroundings(Database.of(transactions), relay, machine, meters));
         this.listener = new Listener(
-                links.consuming(), service.participant().queue(), configuration.prefetch(), bindings, loop::receive);
+                links.consuming(),
+                service.participant().queue(),
+                configuration.prefetch(),
+                bindings,
+                handlers.<Consumer<Delivery>>map(it -> it::receive).orElse(this::decide));
         this.catchUp = Optional.of(service.participant())
                 .filter(Participant::catchesUp)
                 .map(participant -> new CatchUp(
                         participant,
                         new CatchUp.Surroundings(links, bindings, database, configuration.prefetch(), machine.clock()),
-                        loop));
+                        handlers.map(QueueConsumer::journal).orElse(loop)));
         this.depths = new QueueDepths(links.consuming(), bindings.queues(), meters);
         this.clock = machine.clock();
         measure(meters);
+    }
+
+    private void decide(Delivery delivery) {
+        String type = UnknownTypes.typeOf(delivery);
+        Optional.of(delivery)
+                .filter(it ->
+                        type != null && !unknownTypes.participant().hears().contains(type))
+                .flatMap(unknownTypes::postponement)
+                .ifPresentOrElse(reason -> loop.fail(delivery, reason), () -> loop.receive(delivery));
     }
 
     /** From memory, so that no scrape waits for broker or database. */
@@ -137,7 +186,10 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     /** Why the service cannot commit, or null if it can. */
     public @Nullable String databaseTrouble() {
         String preparing = preparation.trouble();
-        return preparing != null ? preparing : loop.intake.trouble();
+        String deciding = preparing != null ? preparing : loop.intake.trouble();
+        return deciding != null
+                ? deciding
+                : handlers.map(QueueConsumer::databaseTrouble).orElse(null);
     }
 
     /** Whether tables are being made or changed, which may take hours. */
@@ -150,7 +202,8 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         String late = catchUp.map(CatchUp::trouble).orElse(null);
         String listening = late != null ? late : listener.trouble();
         String connecting = consuming.trouble();
-        return connecting != null ? connecting : listening;
+        String own = connecting != null ? connecting : listening;
+        return own != null ? own : handlers.map(QueueConsumer::listenerTrouble).orElse(null);
     }
 
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
@@ -231,11 +284,16 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         catchUp.ifPresentOrElse(
                 late -> Waits.thread("catch-up", () -> {
                             if (late.run()) {
-                                listener.start();
+                                consume();
                             }
                         })
                         .start(),
-                listener::start);
+                this::consume);
+    }
+
+    private void consume() {
+        listener.start();
+        handlers.ifPresent(QueueConsumer::start);
     }
 
     /** Stops taking, finishes what was taken, publishes what was said, and leaves. Blocks for less than 18 seconds, usually for none. */

@@ -50,6 +50,12 @@ public final class Bindings implements Upkeep {
     /** How to ask the broker's management API, of which each node has one that knows everything; without a node nobody is asked. */
     public record Management(List<URI> nodes, String virtualHost, String username, String password) {}
 
+    /** Declares the exchanges, queues and bindings of a service that manages its own. */
+    public interface Declarer {
+        /** @return the queues that did not exist */
+        List<String> declareMissing(Connection connection) throws IOException;
+    }
+
     private final Participant participant;
     private final Management management;
     private final Duration interval;
@@ -59,11 +65,28 @@ public final class Bindings implements Upkeep {
     private final ObjectMapper json = new ObjectMapper();
     private final AtomicLong repaired = new AtomicLong();
 
+    private final Optional<Declarer> declarer;
+    private final AtomicLong redeclared = new AtomicLong();
+    /** When the queues were last known to exist; null before the first check. */
+    private @Nullable Instant queuesSeenAt;
+
+    private volatile @Nullable String gap;
     /** When all bindings were there last, as far as that was looked at; null before. */
     private volatile @Nullable Instant allThereAt;
 
     /** @param clock by which it is told since when bindings are missing */
     public Bindings(Participant participant, Management management, Duration interval, InstantSource clock) {
+        this(participant, management, interval, clock, Optional.empty());
+    }
+
+    /** @param declarer empty if an administrator declares the topology */
+    public Bindings(
+            Participant participant,
+            Management management,
+            Duration interval,
+            InstantSource clock,
+            Optional<Declarer> declarer) {
+        this.declarer = declarer;
         this.participant = participant;
         this.management = management;
         this.interval = interval;
@@ -74,6 +97,38 @@ public final class Bindings implements Upkeep {
         FunctionCounter.builder("warren.bindings.repaired", repaired, AtomicLong::get)
                 .description("Bindings that were missing and made again")
                 .register(meters);
+        if (declarer.isPresent()) {
+            FunctionCounter.builder("warren.queues.redeclared", redeclared, AtomicLong::get)
+                    .description("Queues that were deleted while the service ran, and that it declared again")
+                    .register(meters);
+        }
+    }
+
+    /** Declares what is missing, if the service manages its own topology, and reports queues that have disappeared. */
+    public synchronized void declare(Connection connection) throws IOException {
+        if (declarer.isEmpty()) {
+            return;
+        }
+        Instant checked = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        List<String> missing = declarer.get().declareMissing(connection);
+        if (queuesSeenAt != null && !missing.isEmpty()) {
+            redeclared.addAndGet(missing.size());
+            gap = "%s was deleted between %s and %s, and has been declared again"
+                    .formatted(
+                            String.join(", ", missing),
+                            queuesSeenAt,
+                            clock.instant().truncatedTo(ChronoUnit.SECONDS));
+            log.error(
+                    "Queue {}. The messages it held and those published while it was missing were not handled;"
+                            + " replay them from the journal",
+                    gap);
+        }
+        queuesSeenAt = checked;
+    }
+
+    /** Describes the last deletion of a queue that {@link #declare} has repaired. */
+    public Optional<String> lastGap() {
+        return Optional.ofNullable(gap);
     }
 
     @Override
@@ -82,12 +137,13 @@ public final class Bindings implements Upkeep {
     }
 
     /**
-     * Checks that what an administrator declares is there; a service has no right to declare it.
+     * Checks that the exchanges and queues exist.
      *
      * @throws IOException naming the first exchange or queue that is missing, and what to do
      */
     @Override
     public void verify(Connection connection) throws IOException {
+        declare(connection);
         var hidden = new ArrayList<Sight>();
         var exchanges = new LinkedHashSet<>(List.of(participant.exchange(), participant.ownExchange()));
         participant.bindings().forEach(binding -> exchanges.add(binding.exchange()));
@@ -110,7 +166,7 @@ public final class Bindings implements Upkeep {
 
     /** Where messages of the participant are: to be handled, to be tried again, and dead. */
     public List<String> queues() {
-        var queues = new ArrayList<>(List.of(participant.queue()));
+        var queues = new ArrayList<>(participant.queues().keySet());
         for (Rung rung : Rung.values()) {
             queues.add(participant.retryQueue(rung));
         }
@@ -132,8 +188,17 @@ public final class Bindings implements Upkeep {
     public void restore(Channel channel) throws IOException, InterruptedException {
         Instant looked = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var missing = missing();
-        for (Binding binding : participant.bindings()) {
-            channel.queueBind(participant.queue(), binding.exchange(), binding.routingKey());
+        declare(channel.getConnection());
+        for (String queue : participant.queues().keySet()) {
+            for (Binding binding : participant.bindings(queue)) {
+                channel.queueBind(queue, binding.exchange(), binding.routingKey());
+            }
+        }
+        // An earlier release may have handled these types from the service's queue.
+        var moved = new ArrayList<>(participant.bindings());
+        moved.removeAll(participant.bindings(participant.queue()));
+        for (Binding binding : moved) {
+            channel.queueUnbind(participant.queue(), binding.exchange(), binding.routingKey());
         }
         missing.ifPresent(lost -> {
             tell(lost);
@@ -163,7 +228,7 @@ public final class Bindings implements Upkeep {
         }
         try {
             JsonNode present = fetch(management);
-            var missing = new HashSet<>(participant.bindings());
+            var missing = new HashSet<>(participant.bindings(participant.queue()));
             present.forEach(b -> missing.remove(
                     new Binding(b.path("source").asText(), b.path("routing_key").asText())));
             return Optional.of(missing);

@@ -7,6 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,15 @@ import org.slf4j.LoggerFactory;
 public record Delivery(Channel channel, Envelope envelope, BasicProperties properties, byte[] body) {
 
     private static final Logger log = LoggerFactory.getLogger(Delivery.class);
+
+    /** Returns a delivery for a message that was read from a table. It has no channel and cannot be acknowledged. */
+    public static Delivery stored(BasicProperties properties, byte[] body) {
+        var none = (Channel) Proxy.newProxyInstance(
+                Channel.class.getClassLoader(), new Class<?>[] {Channel.class}, (channel, method, arguments) -> {
+                    throw new UnsupportedOperationException("A stored message has no channel");
+                });
+        return new Delivery(none, new Envelope(0, false, "", ""), properties, body);
+    }
 
     public long tag() {
         return envelope.getDeliveryTag();

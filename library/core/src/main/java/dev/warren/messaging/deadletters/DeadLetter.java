@@ -12,6 +12,7 @@ import dev.warren.messaging.retry.FailedMessages;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,14 @@ public record DeadLetter(
                 properties,
                 delivery.body(),
                 delivery.body().length);
+    }
+
+    /**
+     * Returns the stack trace of the handler's last failure, at most 8,000 characters. It is empty if no handler threw
+     * an exception, and in the results of {@link DeadLetters#list}; use {@link DeadLetters#find}.
+     */
+    public Optional<String> stackTrace() {
+        return Optional.ofNullable(Headers.text(properties, FailedMessages.STACK_TRACE));
     }
 
     /** For people: with its body as JSON, if all of it is here in another encoding and can be read. The properties stay as they came. */

@@ -1,12 +1,12 @@
 package dev.warren.messaging.deadletters;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.outbox.WireProperties;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -44,12 +44,19 @@ final class DeadLetterRows {
             update dead_letters set status = 'HANDLED', version = version + 1
             where status = 'REDRIVEN' and exists (
                 select from inbox where inbox.message_id = case
+                    when starts_with(handler, ?) then %s
                     when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
-                    then dead_letters.message_id::uuid end)""";
+                    then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
             and (?::text is null or position(lower(?) in lower(reason)) > 0)""";
+
+    private final Participant participant;
+
+    DeadLetterRows(Participant participant) {
+        this.participant = participant;
+    }
 
     void store(Connection transaction, DeadLetter letter) throws SQLException {
         Sql.update(
@@ -57,7 +64,7 @@ final class DeadLetterRows {
                 STORE,
                 letter.id(),
                 letter.messageId(),
-                hash(letter.body()),
+                hash(letter, letter.body()),
                 letter.type(),
                 letter.reason(),
                 letter.handler(),
@@ -71,7 +78,7 @@ final class DeadLetterRows {
     }
 
     void settle(Connection transaction) throws SQLException {
-        Sql.update(transaction, SETTLE);
+        Sql.update(transaction, SETTLE, Recipient.labelPrefix(participant));
     }
 
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
@@ -119,7 +126,7 @@ final class DeadLetterRows {
     boolean replace(Connection transaction, DeadLetter letter, Edit edit) throws SQLException {
         String messageId = edit.messageId().orElse(letter.messageId());
         byte[] body = edit.body().orElse(letter.body());
-        byte[] hash = hash(body);
+        byte[] hash = hash(letter, body);
         int replaced = Sql.update(
                 transaction,
                 """
@@ -139,12 +146,8 @@ final class DeadLetterRows {
         return replaced == 1;
     }
 
-    private static byte[] hash(byte[] body) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(body);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+    private byte[] hash(DeadLetter letter, byte[] body) {
+        return Recipient.of(participant, letter.handler()).bodyHash(body);
     }
 
     private static List<Object> matching(Filter filter) {

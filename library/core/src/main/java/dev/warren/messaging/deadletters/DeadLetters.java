@@ -15,6 +15,7 @@ import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
@@ -62,7 +63,7 @@ public final class DeadLetters implements AutoCloseable {
     private final Forecast.Trial trial;
     private final Settings settings;
     private final Clock clock;
-    private final DeadLetterRows rows = new DeadLetterRows();
+    private final DeadLetterRows rows;
     private final Outbox outbox = new Outbox();
     private final Erasures erasures;
     private volatile @Nullable Drain drain;
@@ -78,6 +79,7 @@ public final class DeadLetters implements AutoCloseable {
             Settings settings,
             Clock clock) {
         this.trial = trial;
+        this.rows = new DeadLetterRows(participant);
         this.participant = participant;
         this.database = database;
         this.relay = relay;
@@ -157,7 +159,7 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Sends a parked message back to the service's queue. When it fails again it is parked again at once.
+     * Sends a parked message back to the handler or decider that failed. When it fails again it is parked again at once.
      *
      * @param force also when the inbox may have forgotten whether the message was handled
      * @throws RefusedException if it is not parked, too old, or only the first part of its body was kept
@@ -204,7 +206,9 @@ public final class DeadLetters implements AutoCloseable {
         var successors = new ArrayList<Message>();
         DeadLetter discarded = act(id, Action.DISCARDED, byWhom, reason, (letter, transaction) -> {
             rows.set(transaction, id, Status.DISCARDED);
-            successors.addAll(new Turns(participant).release(transaction, List.of(letter.messageId())));
+            var turns = new Turns(
+                    participant, Recipient.of(participant, letter.handler()).name());
+            successors.addAll(turns.release(transaction, List.of(letter.messageId())));
             outbox.insert(transaction, successors, now());
         });
         relay.accept(successors);
@@ -239,10 +243,11 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * What a redrive of all that match would lead to: the service's own code handles them, oldest first, in transactions that are rolled back.
-     * Nothing is published and no effect is performed; what a handler does outside of its transaction does happen. Not to be called by a handler.
+     * Nothing is published and no effect is performed; what a handler does outside of its transaction does happen. Non-transactional handlers are
+     * skipped. Not to be called by a handler.
      */
     public Forecast forecast(Filter filter) throws SQLException, InterruptedException {
-        return Forecast.of(filter, database, trial);
+        return Forecast.of(filter, rows, database, trial);
     }
 
     /** @throws RefusedException if there is none */
@@ -271,14 +276,15 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     private Message redriven(DeadLetter letter) {
-        var properties = Headers.with(letter.properties(), FailedMessages.REDRIVEN, true)
+        var recipient = Recipient.of(participant, letter.handler());
+        var properties = Headers.with(recipient.address(letter.properties()), FailedMessages.REDRIVEN, true)
                 .builder()
                 .deliveryMode(2)
                 .build();
         return new Message(
                 Generators.timeBasedEpochGenerator().generate(),
                 participant.ownExchange(),
-                participant.queue(),
+                recipient.queue(letter.type()),
                 MessageSize.fitting(properties),
                 letter.body());
     }

@@ -21,17 +21,27 @@ import org.apiguardian.api.API;
 /**
  * What a redrive would lead to, as things are now.
  *
- * @param matching how many parked letters were tried
+ * @param matching how many parked letters match the filter
  * @param failing how many would fail again, by reason
+ * @param skipped how many were not tried, because the work of a non-transactional handler cannot be rolled back
  */
 @API(status = STABLE)
-public record Forecast(long matching, Map<String, Long> failing) {
+public record Forecast(long matching, Map<String, Long> failing, long skipped) {
+
+    public Forecast(long matching, Map<String, Long> failing) {
+        this(matching, failing, 0);
+    }
 
     /** Handles letters with the service's own code and rolls it back. */
     public interface Trial {
 
         /** @return the reason of each that fails */
         Future<List<String>> of(List<DeadLetter> letters);
+
+        /** Returns whether a letter must not be tried. */
+        default boolean skips(DeadLetter letter) {
+            return false;
+        }
     }
 
     /** For so many the service's other work waits. */
@@ -40,7 +50,9 @@ public record Forecast(long matching, Map<String, Long> failing) {
     private static final int PATIENCE_SECONDS = 60;
 
     public long handled() {
-        return matching - failing.values().stream().mapToLong(Long::longValue).sum();
+        return matching
+                - skipped
+                - failing.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Such as {@code 412 of 415 would be handled; 3 would fail again: no such user}. */
@@ -48,15 +60,19 @@ public record Forecast(long matching, Map<String, Long> failing) {
     public String toString() {
         var words = new StringBuilder("%s of %s would be handled".formatted(handled(), matching));
         failing.forEach((reason, letters) -> words.append("; %s would fail again: %s".formatted(letters, reason)));
+        if (skipped > 0) {
+            words.append("; %s skipped because their handler is non-transactional".formatted(skipped));
+        }
         return words.toString();
     }
 
-    static Forecast of(Filter filter, DataSource database, Trial trial) throws SQLException, InterruptedException {
-        var rows = new DeadLetterRows();
+    static Forecast of(Filter filter, DeadLetterRows rows, DataSource database, Trial trial)
+            throws SQLException, InterruptedException {
         var ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()))
                 .iterator();
         var failing = new TreeMap<String, Long>();
         long matching = 0;
+        long skipped = 0;
         while (ids.hasNext()) {
             var letters = new ArrayList<DeadLetter>();
             try (var connection = database.getConnection()) {
@@ -65,9 +81,11 @@ public record Forecast(long matching, Map<String, Long> failing) {
                 }
             }
             matching += letters.size();
-            outcome(trial.of(letters)).forEach(reason -> failing.merge(reason, 1L, Long::sum));
+            var tried = letters.stream().filter(letter -> !trial.skips(letter)).toList();
+            skipped += letters.size() - tried.size();
+            outcome(trial.of(tried)).forEach(reason -> failing.merge(reason, 1L, Long::sum));
         }
-        return new Forecast(matching, Collections.unmodifiableMap(failing));
+        return new Forecast(matching, Collections.unmodifiableMap(failing), skipped);
     }
 
     /** One large body at a time is in memory. */

@@ -8,6 +8,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.Said;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
@@ -170,6 +171,11 @@ public final class EventMessages<E> {
      * @throws UnreadableMessageException if it is no event, of a type that is not heard here, or violates its record
      */
     public Heard read(BasicProperties properties, byte[] body) {
+        MessageSize.wholeBody(properties).ifPresent(whole -> {
+            throw new UnreadableMessageException(
+                    "its body had %s bytes, and %s are the most: only the first %s are kept"
+                            .formatted(whole, MessageSize.LARGEST_BODY, body.length));
+        });
         CloudEvent event = unaliased(ReceivedEvents.read(properties, body));
         UUID id = messageId(event.getId());
         // CloudEvents themselves know neither property: other SDKs leave them out.

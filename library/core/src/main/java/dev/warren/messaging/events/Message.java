@@ -5,6 +5,8 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import io.opentelemetry.api.trace.SpanContext;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.apiguardian.api.API;
 
@@ -19,6 +21,17 @@ public record Message(UUID id, String exchange, String routingKey, BasicProperti
     /** The same as said because of something that a run tells again. */
     public Message replayed(String run) {
         return new Message(id, exchange, routingKey, Replays.marked(properties, run), body);
+    }
+
+    /** Returns the same message with additional headers. */
+    public Message withHeaders(Map<String, String> more) {
+        if (more.isEmpty()) {
+            return this;
+        }
+        var headers = new HashMap<>(Headers.of(properties));
+        headers.putAll(more);
+        return new Message(
+                id, exchange, routingKey, properties.builder().headers(headers).build(), body);
     }
 
     /** The same as sent by a step of a trace. */

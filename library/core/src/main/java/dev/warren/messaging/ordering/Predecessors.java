@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -30,8 +31,8 @@ public final class Predecessors {
     public static final AgedRows FORGOTTEN = AgedRows.deleted("ordered_subjects", "last_at", Duration.ofDays(90));
 
     private static final String HEADER = "cloudEvents:predecessors";
-    private static final Pattern ONE =
-            Pattern.compile("(?<!\\S)([^ =]+)=([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern ONE = Pattern.compile("(?<!\\S)([^ =]+)=(" + ID + ")");
 
     private static final String LOCK = """
             insert into ordered_subjects values (?, '', ?)
@@ -72,6 +73,17 @@ public final class Predecessors {
     /** Whether the event has a place in an order, if only the first. */
     public static boolean areNamed(BasicProperties properties) {
         return Headers.of(properties).containsKey(HEADER);
+    }
+
+    /** Returns the ids of the events that a message names as its predecessors. */
+    public static List<UUID> ids(BasicProperties properties) {
+        return read(String.valueOf(Headers.text(properties, HEADER)))
+                .map(Predecessor::id)
+                .toList();
+    }
+
+    static boolean isId(String text) {
+        return ID.matcher(text).matches();
     }
 
     /** The last of one of these types; it has waited for all before it. */

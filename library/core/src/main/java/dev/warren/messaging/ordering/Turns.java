@@ -6,12 +6,15 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Predecessors.Predecessor;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,15 +23,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds events back until their predecessors are handled or discarded, and then sends them to the service's queue again. Stateless; the caller
  * owns the transaction, which reads what is committed.
+ *
+ * @param handler the named handler whose order this is, or null for the service's unnamed handlers
  */
 @API(status = INTERNAL)
-public record Turns(Participant participant) {
+public record Turns(Participant participant, @Nullable String handler) {
+
+    public Turns(Participant participant) {
+        this(participant, null);
+    }
 
     /** For so long every inbox remembers. */
     private static final Duration REMEMBERED = Duration.ofDays(8);
@@ -39,13 +48,16 @@ public record Turns(Participant participant) {
             from (select distinct hashtext(id) & 1023 as share from unnest(?::text[]) as id order by 1) as shares""";
 
     private static final String STANDING = """
-            select named as id, case
+            with letters as (
+                select status from dead_letters
+                where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? end)
+            select case
                 when exists (select from inbox where message_id = named) then 'DONE'
                 when exists (select from held_events where message_id = named::text)
-                  or exists (select from dead_letters where message_id = named::text and status in ('PARKED', 'REDRIVEN')) then 'STUCK'
-                when exists (select from dead_letters where message_id = named::text) then 'DONE'
+                  or exists (select from letters where status in ('PARKED', 'REDRIVEN')) then 'STUCK'
+                when exists (select from letters) then 'DONE'
                 else 'UNSEEN' end as standing
-            from unnest(?::uuid[]) as named""";
+            from (values (?::uuid)) as event (named)""";
 
     private static final String HOLD = """
             insert into held_events values (?, ?, ?, ?, ?) on conflict (message_id) do update set waits_for = excluded.waits_for""";
@@ -76,51 +88,91 @@ public record Turns(Participant participant) {
     public record Admission(Set<UUID> held, List<Message> released) {}
 
     /**
-     * Holds those back whose turn has not come. The caller handles all others in this transaction, in their order, or rolls it back.
+     * Holds back the events of a batch whose turn has not come, and releases the successors of the others.
      *
-     * @param batch by id, in the order of arrival; none was handled before
+     * @deprecated use {@link #hold} and {@link #release}, which keep no lock while a handler runs
      */
+    @Deprecated
     public Admission admit(Connection transaction, Map<UUID, Delivery> batch, Instant now) throws SQLException {
-        Map<String, Instant> since = types(transaction);
-        var awaited = new HashMap<UUID, Predecessor>();
-        batch.forEach((id, delivery) -> Predecessors.last(delivery.properties(), since.keySet())
-                .filter(it -> since.containsKey(delivery.properties().getType()))
-                .ifPresent(it -> awaited.put(id, it)));
-        var named = awaited.values().stream().map(Predecessor::id).toList();
-        lock(transaction, Stream.concat(batch.keySet().stream(), named.stream()).toList());
-        var standing = new HashMap<UUID, Standing>();
-        Sql.select(
-                        transaction,
-                        STANDING,
-                        row -> Map.entry(row.id("id"), row.constant(Standing.class, "standing")),
-                        Sql.ids(named))
-                .forEach(it -> standing.put(it.getKey(), it.getValue()));
-        // The inbox has the whole batch already.
-        batch.keySet().forEach(id -> standing.put(id, Standing.STUCK));
-
+        var inbox = new Inbox();
         var held = new HashSet<UUID>();
+        var admitted = new ArrayList<UUID>();
+        // The caller has put the whole batch into the inbox, but an event counts as handled only after its predecessor.
+        inbox.remove(transaction, batch.keySet());
         for (var event : batch.entrySet()) {
-            var before = awaited.get(event.getKey());
-            if (before != null && isToCome(before, standing.getOrDefault(before.id(), Standing.UNSEEN), since, now)) {
-                var delivery = event.getValue();
-                Sql.update(
-                        transaction,
-                        HOLD,
-                        event.getKey().toString(),
-                        before.id().toString(),
-                        now,
-                        WireProperties.write(delivery.properties()),
-                        delivery.body());
+            if (hold(transaction, event.getKey(), event.getValue(), now)) {
                 held.add(event.getKey());
             } else {
-                standing.put(event.getKey(), Standing.DONE);
+                inbox.insert(transaction, List.of(event.getKey()), now);
+                admitted.add(event.getKey());
             }
         }
-        return new Admission(
-                held,
-                successors(
+        return new Admission(held, release(transaction, admitted));
+    }
+
+    /**
+     * Stores an event whose predecessor is not finished. The caller then commits without handling it.
+     *
+     * @return false if it is the event's turn
+     */
+    public boolean hold(Connection transaction, UUID id, Delivery delivery, Instant now) throws SQLException {
+        Map<String, Instant> since = orderedTypes(transaction);
+        var before = Predecessors.last(delivery.properties(), since.keySet())
+                .filter(it -> since.containsKey(delivery.properties().getType()))
+                .orElse(null);
+        // The first check takes no lock: the transaction would keep it for as long as the handler runs.
+        if (before == null || !isToCome(before, standing(transaction, before), since, now)) {
+            return false;
+        }
+        UUID awaited = recipient().inboxId(before.id());
+        var unlocked = transaction.setSavepoint();
+        lock(transaction, List.of(awaited));
+        if (!isToCome(before, standing(transaction, before), since, now)) {
+            transaction.rollback(unlocked);
+            return false;
+        }
+        Sql.update(
+                transaction,
+                HOLD,
+                recipient().inboxId(id).toString(),
+                awaited.toString(),
+                now,
+                WireProperties.write(recipient().address(delivery.properties())),
+                delivery.body());
+        return true;
+    }
+
+    private Standing standing(Connection transaction, Predecessor event) throws SQLException {
+        return Sql.select(
                         transaction,
-                        batch.keySet().stream().filter(id -> !held.contains(id)).toList()));
+                        STANDING,
+                        row -> row.constant(Standing.class, "standing"),
+                        event.id().toString(),
+                        Recipient.labelPrefix(participant),
+                        recipient().label(),
+                        handler == null,
+                        recipient().inboxId(event.id()))
+                .getFirst();
+    }
+
+    private Recipient recipient() {
+        return new Recipient(participant, handler);
+    }
+
+    /** The row of {@code ordered_types} that says that this handler consumes a type in order. */
+    public String orderedType(String type) {
+        return handler == null ? type : handler + " " + type;
+    }
+
+    private Map<String, Instant> orderedTypes(Connection transaction) throws SQLException {
+        var own = new HashMap<String, Instant>();
+        types(transaction).forEach((row, since) -> {
+            String type = row.substring(row.indexOf(' ') + 1);
+            if (row.equals(orderedType(type))) {
+                own.put(type, since);
+            }
+        });
+        return own;
     }
 
     private static boolean isToCome(Predecessor event, Standing standing, Map<String, Instant> since, Instant now) {
@@ -134,10 +186,16 @@ public record Turns(Participant participant) {
         };
     }
 
-    /** Takes those that wait for these ids, for the outbox. */
+    /** Takes those that wait for these message ids, for the outbox. Call it last: it locks until the commit. */
     public List<Message> release(Connection transaction, Collection<?> done) throws SQLException {
-        lock(transaction, done);
-        return successors(transaction, done);
+        var awaited = done.stream()
+                .map(Object::toString)
+                // The id of a dead letter may be any text.
+                .filter(Predecessors::isId)
+                .map(id -> recipient().inboxId(UUID.fromString(id)))
+                .toList();
+        lock(transaction, awaited);
+        return successors(transaction, awaited);
     }
 
     private static void lock(Connection transaction, Collection<?> ids) throws SQLException {
@@ -149,12 +207,12 @@ public record Turns(Participant participant) {
                 transaction,
                 RELEASE,
                 0,
-                row -> new Message(
-                        UUID.randomUUID(),
-                        participant.ownExchange(),
-                        participant.queue(),
-                        WireProperties.read(row.bytes("properties")),
-                        row.bytes("body")),
+                row -> {
+                    var properties = WireProperties.read(row.bytes("properties"));
+                    String queue = recipient().queue(properties.getType());
+                    return new Message(
+                            UUID.randomUUID(), participant.ownExchange(), queue, properties, row.bytes("body"));
+                },
                 Sql.array("text", done, Object::toString));
     }
 

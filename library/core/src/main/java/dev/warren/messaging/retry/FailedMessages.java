@@ -7,12 +7,17 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.Rung;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.MessageTooLargeException;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.inbox.Recipient;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +44,15 @@ public final class FailedMessages {
     public static final String HISTORY = "warren-history";
 
     public static final String REASON = "warren-reason";
-    public static final String HANDLER = "warren-handler";
+    public static final String HANDLER = Recipient.HEADER;
+
+    /** On the dead letter of a handler that threw an exception. */
+    public static final String STACK_TRACE = "warren-stack-trace";
+
+    /** How often the message was put back without an attempt since it last failed. */
+    private static final String POSTPONED = "warren-postponed";
+
+    private static final int QUICK_POSTPONEMENTS = 10;
 
     /** Where the message was published at first; on its way through the ladder the delivery names other places. */
     public static final String EXCHANGE = "warren-exchange";
@@ -64,8 +78,25 @@ public final class FailedMessages {
      * Why a message could not be handled, and whether trying again may help.
      *
      * @param retries none for what no later attempt can change
+     * @param postponed whether the message was not tried at all, so that it comes back without counting as an attempt
      */
-    public record Failure(@Nullable String reason, Retries retries) {
+    public record Failure(@Nullable String reason, Retries retries, boolean postponed) {
+
+        public static final Failure CRASH_SUSPECT = permanent("came back again and again: whoever handles it dies");
+
+        public Failure(@Nullable String reason, Retries retries) {
+            this(reason, retries, false);
+        }
+
+        public static Failure postponed(String reason) {
+            return new Failure(reason, Retries.USUAL, true);
+        }
+
+        /** Describes an exception that rolled back a transaction. */
+        public static String reasonOf(Throwable cause) {
+            return (cause instanceof SQLException ? "cannot be stored: " : "cannot be handled: ")
+                    + Failures.reason(cause);
+        }
 
         public boolean permanent() {
             return retries == Retries.NONE;
@@ -73,7 +104,12 @@ public final class FailedMessages {
 
         /** The same with other retries, if any can help. */
         public Failure retried(Retries instead) {
-            return permanent() ? this : new Failure(reason, instead);
+            return permanent() ? this : new Failure(reason, instead, postponed);
+        }
+
+        /** The same with other retries, or with none if they exclude the exception or one of its causes. */
+        public Failure retried(Retries instead, Throwable thrown) {
+            return retried(Failures.causes(thrown).stream().anyMatch(instead::excludes) ? Retries.NONE : instead);
         }
 
         public static Failure permanent(@Nullable String reason) {
@@ -99,29 +135,86 @@ public final class FailedMessages {
      * A copy and whether it goes to the dead letters.
      *
      * @param attempt how often the message has failed by now
+     * @param delay how long the copy must stay in the outbox; zero if it is parked or waits in a retry queue
      */
-    public record Copy(Message message, long attempt, boolean parked) {}
+    public record Copy(Message message, long attempt, boolean parked, Duration delay) {
 
+        public Copy(Message message, long attempt, boolean parked) {
+            this(message, attempt, parked, Duration.ZERO);
+        }
+    }
+
+    /** Returns the copy of a decider's message, which always waits in a retry queue. */
     public static Copy copy(Participant participant, Delivery delivery, Failure failure, Instant now) {
-        BasicProperties properties = delivery.properties();
-        var headers = new HashMap<>(Headers.of(properties));
-        long attempt = attempts(headers) + 1;
-        String address = failure.retries()
-                .after(attempt)
-                .filter(rung -> !headers.containsKey(REDRIVEN))
-                .map(participant::retryQueue)
-                .orElseGet(participant::deadQueue);
-        headers.keySet().removeIf(NOT_COPIED.asMatchPredicate());
-        headers.put(ATTEMPTS, attempt);
-        headers.put(
-                HISTORY,
-                longer(headers.get(HISTORY), now + " " + MessageSize.shortened(String.valueOf(failure.reason()))));
-        headers.put(REASON, MessageSize.shortened(String.valueOf(failure.reason())));
-        headers.put(HANDLER, participant.name());
-        headers.putIfAbsent(EXCHANGE, delivery.envelope().getExchange());
-        headers.putIfAbsent(ROUTING_KEY, delivery.envelope().getRoutingKey());
+        long attempt = attempts(Headers.of(delivery.properties())) + 1;
+        var delay = failure.retries().after(attempt).map(Rung::waiting);
+        return copy(new Recipient(participant, null), participant.queue(), delivery, failure, delay, now);
+    }
+
+    /** Returns the copy of a handler's message, which returns to the given queue unless it is parked. */
+    public static Copy copy(Recipient recipient, String queue, Delivery delivery, Failure failure, Instant now) {
+        long attempt = attempts(Headers.of(delivery.properties())) + 1;
+        return copy(recipient, queue, delivery, failure, failure.retries().delayAfter(attempt), now);
+    }
+
+    private static Copy copy(
+            Recipient recipient,
+            String queue,
+            Delivery delivery,
+            Failure failure,
+            Optional<Duration> delay,
+            Instant now) {
+        Participant participant = recipient.service();
+        var headers = copiedHeaders(delivery);
+        if (failure.postponed()) {
+            long times = postponements(headers);
+            headers.put(POSTPONED, times + 1);
+            Rung wait = times < QUICK_POSTPONEMENTS ? Rung.SECOND : Rung.TEN_SECONDS;
+            return delayed(participant, queue, wait.waiting(), delivery, headers);
+        }
+        String reason = MessageSize.shortened(String.valueOf(failure.reason()));
+        headers.remove(POSTPONED);
+        headers.remove(STACK_TRACE);
+        headers.put(ATTEMPTS, attempts(headers) + 1);
+        headers.put(HISTORY, longer(headers.get(HISTORY), now + " " + reason));
+        headers.put(REASON, reason);
+        headers.put(HANDLER, recipient.label());
         headers.putIfAbsent(FIRST_FAILED_AT, now.toString());
         headers.put(LAST_FAILED_AT, now.toString());
+        return delay.isEmpty() || headers.containsKey(REDRIVEN)
+                ? new Copy(message(participant, participant.deadQueue(), delivery, headers), attempts(headers), true)
+                : delayed(participant, queue, delay.get(), delivery, headers);
+    }
+
+    /** The retry queues have fixed delays and lead back to the service's queue; any other copy waits in the outbox. */
+    private static Copy delayed(
+            Participant participant, String queue, Duration delay, Delivery delivery, Map<String, Object> headers) {
+        var retryQueue = Stream.of(Rung.values())
+                .filter(rung -> rung.waiting().equals(delay) && queue.equals(participant.queue()))
+                .findFirst()
+                .map(participant::retryQueue);
+        var message = message(participant, retryQueue.orElse(queue), delivery, headers);
+        return new Copy(message, attempts(headers), false, retryQueue.isPresent() ? Duration.ZERO : delay);
+    }
+
+    /** Returns a copy for the queue of a handler that should have received the message directly. */
+    public static Message forwarded(Recipient recipient, String queue, Delivery delivery) {
+        var headers = copiedHeaders(delivery);
+        headers.put(HANDLER, recipient.label());
+        return message(recipient.service(), queue, delivery, headers);
+    }
+
+    private static Map<String, Object> copiedHeaders(Delivery delivery) {
+        var headers = new HashMap<>(Headers.of(delivery.properties()));
+        headers.keySet().removeIf(NOT_COPIED.asMatchPredicate());
+        headers.putIfAbsent(EXCHANGE, delivery.envelope().getExchange());
+        headers.putIfAbsent(ROUTING_KEY, delivery.envelope().getRoutingKey());
+        return headers;
+    }
+
+    private static Message message(
+            Participant participant, String queue, Delivery delivery, Map<String, Object> headers) {
+        BasicProperties properties = delivery.properties();
         UUID id = Generators.timeBasedEpochGenerator().generate();
         // An expiration would make the copy vanish; a foreign user id would close the channel that publishes it.
         var copy = properties
@@ -132,8 +225,7 @@ public final class FailedMessages {
                 .expiration(null)
                 .userId(null)
                 .build();
-        var message = new Message(id, participant.ownExchange(), address, MessageSize.fitting(copy), delivery.body());
-        return new Copy(message, attempt, address.equals(participant.deadQueue()));
+        return new Message(id, participant.ownExchange(), queue, MessageSize.fitting(copy), delivery.body());
     }
 
     /**
@@ -180,7 +272,15 @@ public final class FailedMessages {
 
     /** Whoever publishes may have written anything there: a message that claims fewer attempts than none would be tried for ever. */
     public static long attempts(Map<String, Object> headers) {
-        return headers.get(ATTEMPTS) instanceof Number number ? Math.clamp(number.longValue(), 0, 1_000_000) : 0;
+        return count(headers.get(ATTEMPTS));
+    }
+
+    static long postponements(Map<String, Object> headers) {
+        return count(headers.get(POSTPONED));
+    }
+
+    private static long count(@Nullable Object header) {
+        return header instanceof Number number ? Math.clamp(number.longValue(), 0, 1_000_000) : 0;
     }
 
     private static List<Object> longer(@Nullable Object history, String failure) {

@@ -16,6 +16,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Sight;
 import dev.warren.messaging.broker.Sight.Outcome;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,16 @@ public final class Declaration {
 
     /** @throws IOException naming what cannot be made, and why */
     public void on(Connection connection) throws IOException {
+        declare(connection, true);
+    }
+
+    /** As {@link #on}, but binds only if an exchange or a queue was missing. Returns the queues that were. */
+    public List<String> declareMissing(Connection connection) throws IOException {
+        return declare(connection, false);
+    }
+
+    private List<String> declare(Connection connection, boolean alwaysBind) throws IOException {
+        var created = new ArrayList<String>();
         Channel channel = Link.channel(connection);
         boolean allThere = true;
         try {
@@ -66,7 +77,11 @@ public final class Declaration {
                 if (Sight.ofQueue(connection, name).outcome() == Outcome.MISSING) {
                     allThere = false;
                     channel.queueDeclare(name, true, false, false, arguments(name, queue));
+                    created.add(name);
                 }
+            }
+            if (allThere && !alwaysBind) {
+                return created;
             }
             for (JsonNode binding : definitions.path("bindings")) {
                 channel.queueBind(
@@ -77,13 +92,14 @@ public final class Declaration {
         } catch (IOException e) {
             if (allThere && BrokerTrouble.refusal(channel.getCloseReason()) == AMQP.ACCESS_REFUSED) {
                 log.info("bindings are left to the broker's administrator: {}", BrokerTrouble.inWords(e));
-                return;
+                return created;
             }
             throw new IOException(
                     "what the service needs on the broker cannot be made: " + BrokerTrouble.inWords(e), e);
         } finally {
             Link.abort(channel);
         }
+        return created;
     }
 
     private Map<String, Object> arguments(String name, JsonNode queue) {

@@ -99,8 +99,13 @@ public final class Definitions {
         exchange(participant.ownExchange(), "direct");
         queue(participant.queue(), "quorum");
         queue(participant.deadQueue(), "quorum");
-        participant.bindings().forEach(it -> binding(it.exchange(), participant.queue(), it.routingKey()));
-        own(participant, participant.queue());
+        for (String queue : participant.queues().keySet()) {
+            if (!queue.equals(participant.queue())) {
+                queue(queue, "quorum");
+            }
+            participant.bindings(queue).forEach(it -> binding(it.exchange(), queue, it.routingKey()));
+            own(participant, queue);
+        }
         own(participant, participant.deadQueue());
         if (participant.catchesUp()) {
             // Where it puts its bookmark.
@@ -146,6 +151,12 @@ public final class Definitions {
         var write = new ArrayList<>(
                 List.of(participant.exchange(), participant.ownExchange(), REGISTRY, REQUESTS, participant.queue()));
         var read = new ArrayList<>(List.of(participant.queue(), participant.deadQueue(), REGISTRY, REPLIES, JOURNAL));
+        for (String queue : participant.queues().keySet()) {
+            if (!queue.equals(participant.queue())) {
+                write.add(queue);
+                read.add(queue);
+            }
+        }
         for (Rung rung : Rung.values()) {
             read.add(participant.retryQueue(rung));
         }

@@ -1,0 +1,154 @@
+package dev.warren;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.HandlerDefinition.Execution;
+import dev.warren.messaging.handlers.Invocation;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Configures one handler. Call either {@link #transactional} or {@link #nonTransactional}; everything else is optional.
+ *
+ * {@snippet :
+ * .handler("mail", OrderPlaced.class, handler -> handler
+ *         .concurrency(16)
+ *         .nonTransactional((order, message) -> mail.send(order, message.id())))
+ * }
+ */
+@API(status = STABLE)
+public final class HandlerBuilder<E> {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
+
+    /** Handles an event outside any transaction. */
+    @FunctionalInterface
+    public interface NonTransactional<E> {
+
+        /** Whatever it throws counts as a failed attempt. */
+        void handle(E event, MessageMetadata message) throws Exception;
+    }
+
+    private final @Nullable String name;
+    private final Class<E> event;
+    private Warren.@Nullable Handler<? super E> transactional;
+    private @Nullable NonTransactional<? super E> nonTransactional;
+    private int concurrency;
+    private int batchSize = 1;
+    private Duration batchTime = Duration.ZERO;
+    private @Nullable Retries retries;
+    private @Nullable Duration timeout;
+
+    HandlerBuilder(@Nullable String name, Class<E> event) {
+        if (name != null && !NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "A handler's name must be 1 to 120 ASCII letters, digits, dots, hyphens or underscores, beginning with a letter or digit, but was \"%s\""
+                            .formatted(name));
+        }
+        this.name = name;
+        this.event = event;
+    }
+
+    /** Handles each event once: the handler's changes, the events it publishes and the inbox row commit together. */
+    public HandlerBuilder<E> transactional(Warren.Handler<? super E> handler) {
+        transactional = Objects.requireNonNull(handler, "handler");
+        return this;
+    }
+
+    /**
+     * Handles each event at least once, on the handler's own threads and without holding a database connection. Use it
+     * for calls to other systems. A crash after the call repeats it, so pass {@link MessageMetadata#id()} as an
+     * idempotency key.
+     */
+    public HandlerBuilder<E> nonTransactional(NonTransactional<? super E> handler) {
+        nonTransactional = Objects.requireNonNull(handler, "handler");
+        return this;
+    }
+
+    /**
+     * Gives the handler its own queue and this many threads in each instance, from 1 to 1,000. Ordered events stay in
+     * order for each subject. By default, a transactional handler shares one thread with the other default handlers.
+     */
+    public HandlerBuilder<E> concurrency(int threads) {
+        Settings.between("concurrency", threads, 1, 1_000);
+        concurrency = threads;
+        return this;
+    }
+
+    /**
+     * Handles the events that are already waiting in one transaction; it never waits for more. If one fails, the batch
+     * is rolled back and each event is handled again alone, so use it only for handlers without outside effects.
+     *
+     * @param size the most events in a transaction, from 1 to 10,000
+     * @param time after which no further event joins the transaction, from 1 ms to 1 minute
+     */
+    public HandlerBuilder<E> batch(int size, Duration time) {
+        Settings.between("batch size", size, 1, 10_000);
+        Settings.between("batch time", time, Duration.ofMillis(1), Duration.ofMinutes(1));
+        batchSize = size;
+        batchTime = time;
+        return this;
+    }
+
+    /** Sets the retry schedule. The default is the event's {@linkplain WarrenBuilder#retries schedule}. */
+    public HandlerBuilder<E> retries(Retries retries) {
+        this.retries = Objects.requireNonNull(retries, "retries");
+        return this;
+    }
+
+    /**
+     * Sets how long a call may run before it is reported in health, metrics and the log, from 1 ms to 1 day. The call is
+     * not interrupted. The default is {@code messaging.handlers.timeout}, 60 seconds.
+     */
+    public HandlerBuilder<E> timeout(Duration timeout) {
+        Settings.between("timeout", timeout, Duration.ofMillis(1), Duration.ofDays(1));
+        this.timeout = timeout;
+        return this;
+    }
+
+    Class<E> event() {
+        return event;
+    }
+
+    @Nullable
+    String name() {
+        return name;
+    }
+
+    /** @param transactions gives a transactional handler its view of an invocation */
+    HandlerDefinition build(Retries usual, Function<Invocation, Warren.Transaction> transactions) {
+        String type = Events.nameOf(event);
+        boolean ordered = Events.isOrdered(event);
+        var inTransaction = transactional;
+        var outside = nonTransactional;
+        HandlerDefinition.Body body;
+        if (inTransaction != null && outside == null) {
+            body = call -> inTransaction.handle(event.cast(call.event()), transactions.apply(call));
+        } else if (outside != null && inTransaction == null) {
+            body = call -> outside.handle(event.cast(call.event()), call.message());
+        } else {
+            throw invalid(type, "needs exactly one of transactional(…) and nonTransactional(…)");
+        }
+        if (batchSize > 1 && (outside != null || ordered)) {
+            throw invalid(
+                    type,
+                    "cannot use batches, because %s; remove the batch size"
+                            .formatted(ordered ? "its event is ordered" : "it has no transaction"));
+        }
+        int threads = outside == null ? concurrency : Math.max(1, concurrency);
+        var execution = new Execution(outside == null, threads, batchSize, batchTime);
+        return new HandlerDefinition(name, type, ordered, execution, retries == null ? usual : retries, timeout, body);
+    }
+
+    private IllegalArgumentException invalid(String type, String problem) {
+        return new IllegalArgumentException("Handler %s %s".formatted(name == null ? type : name, problem));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.warren;
+
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.handlers.Invocation;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/** A transactional handler's view of its invocation. */
+record HandlerTransaction(Invocation invocation, Publisher publisher) implements Warren.Transaction {
+
+    @Override
+    public Connection connection() {
+        return Objects.requireNonNull(invocation.transaction(), "the handler is transactional");
+    }
+
+    @Override
+    public MessageMetadata message() {
+        return invocation.message();
+    }
+
+    @Override
+    public void publish(Object event) throws SQLException {
+        publish(event, Map.of());
+    }
+
+    @Override
+    public void publish(Object event, Map<String, String> headers) throws SQLException {
+        publisher.publish(connection(), event, headers, invocation);
+    }
+
+    @Override
+    public UUID publishAt(Instant due, Object event) throws SQLException {
+        return publishAt(due, event, Map.of());
+    }
+
+    @Override
+    public UUID publishAt(Instant due, Object event, Map<String, String> headers) throws SQLException {
+        return publisher.publishAt(due, connection(), event, headers, invocation);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.warren.messaging;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the message that carries an event to a handler. Immutable.
+ *
+ * @param id the same for every delivery, retry and redrive of the event, so it can serve as an idempotency key
+ * @param type the event's name, such as {@code order.placed.v1}
+ * @param time when the event was published, or null if the publisher did not state it
+ * @param attempt 1 at first, and one more after each failure that counted as an attempt
+ * @param causationId the id of the message whose handler published this one, or null
+ * @param headers the application's headers as text, without those of Warren, CloudEvents, tracing and the broker
+ */
+@API(status = STABLE)
+public record MessageMetadata(
+        UUID id,
+        String type,
+        @Nullable Instant time,
+        long attempt,
+        @Nullable String causationId,
+        Map<String, String> headers) {
+
+    public MessageMetadata {
+        headers = Map.copyOf(headers);
+    }
+}

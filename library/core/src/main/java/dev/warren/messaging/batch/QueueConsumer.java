@@ -1,0 +1,30 @@
+package dev.warren.messaging.batch;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.replay.CatchUp;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Consumes a service's messages in place of its {@link BatchLoop}, which then only maintains the outbox. */
+@API(status = INTERNAL)
+public interface QueueConsumer {
+
+    /** Called once, when the tables exist and the service has caught up with the journal. */
+    void start();
+
+    /** Takes a delivery from the service's queue; never blocks. */
+    void receive(Delivery delivery);
+
+    /** Takes the journal's entries while the service catches up. */
+    CatchUp.Handler journal();
+
+    /** Why one of its additional queues is not consumed, or null. */
+    @Nullable
+    String listenerTrouble();
+
+    /** Why it is waiting for the database, or null. */
+    @Nullable
+    String databaseTrouble();
+}

@@ -1,0 +1,172 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.outbox.Outbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** One try at handling a message, or a batch of one handler's messages. It belongs to the thread that runs it. */
+final class Attempt {
+
+    /** What became of a task in a committed transaction. */
+    enum Result {
+        HANDLED,
+        DUPLICATE,
+        /** Stored until its predecessor is handled. */
+        HELD,
+        /** The batch ran out of time, or the service stops. */
+        NOT_STARTED
+    }
+
+    /** Carries any {@link Throwable} through a transaction manager, so that it rolls back. */
+    private static final class RollbackException extends RuntimeException {
+        RollbackException(Throwable cause) {
+            super(null, cause, false, false);
+        }
+    }
+
+    private final Environment environment;
+    private final Invoker invoker;
+    private final List<Task> tasks;
+    private final Turns turns;
+
+    final List<Result> results = new ArrayList<>();
+    final List<Message> published = Collections.synchronizedList(new ArrayList<>());
+    /** Held events whose turn has come. */
+    final List<Message> released = new ArrayList<>();
+
+    /** Whether the transaction got as far as calling the handler. */
+    boolean called;
+
+    /** Whether the interceptors let the transaction begin. */
+    boolean connecting;
+
+    boolean connected;
+    boolean connectionClosed;
+    /** Set while a failure would leave the outcome of the commit unknown. */
+    boolean committing;
+
+    @Nullable
+    Claim claim;
+
+    private @Nullable Throwable thrown;
+
+    Attempt(Environment environment, Invoker invoker, List<Task> tasks) {
+        this.environment = environment;
+        this.invoker = invoker;
+        this.tasks = tasks;
+        this.turns = new Turns(environment.service(), tasks.getFirst().handler().givenName());
+    }
+
+    /** Returns null if the transaction is committed, and otherwise why it is not. */
+    @Nullable
+    Throwable run() {
+        return tasks.getFirst().handler().execution().batchSize() > 1
+                ? commit()
+                : invoker.intercepted(tasks.getFirst(), this::commit);
+    }
+
+    private @Nullable Throwable commit() {
+        connecting = true;
+        try {
+            environment.transact(this::inTransaction);
+        } catch (Throwable e) {
+            return thrown != null ? thrown : e;
+        }
+        if (called) {
+            FailPoint.AFTER_HANDLERS_COMMIT.reached();
+            FailPoint.AFTER_COMMIT.reached();
+        }
+        return null;
+    }
+
+    private boolean inTransaction(Connection transaction) throws SQLException {
+        // A transaction manager may run the work again.
+        results.clear();
+        published.clear();
+        released.clear();
+        thrown = null;
+        committing = false;
+        connected = true;
+        try {
+            handleAll(transaction);
+            committing = true;
+            return true;
+        } catch (Throwable e) {
+            thrown = e;
+            Availability.discardIfReadOnly(transaction, e);
+            connectionClosed = transaction.isClosed();
+            throw new RollbackException(e);
+        }
+    }
+
+    private void handleAll(Connection transaction) throws Throwable {
+        long deadline = System.nanoTime()
+                + tasks.getFirst().handler().execution().batchTime().toNanos();
+        Instant now = environment.machine().now();
+        Claim claimed = Claim.insert(transaction, tasks, now);
+        claim = claimed;
+        var unhandled = new ArrayList<UUID>();
+        var predecessors = new ArrayList<UUID>();
+        for (Task task : tasks) {
+            boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+            if (!claimed.ids().contains(task.inboxId())) {
+                results.add(Result.DUPLICATE);
+            } else if (invoker.isStopping() || (called && System.nanoTime() - deadline > 0)) {
+                results.add(Result.NOT_STARTED);
+                unhandled.add(task.inboxId());
+            } else if (hasOrder
+                    && task.handler().ordered()
+                    && turns.hold(transaction, task.event().id(), task.delivery(), now)) {
+                results.add(Result.HELD);
+                unhandled.add(task.inboxId());
+            } else {
+                called = true;
+                call(task, transaction);
+                claimed.requireIntact(transaction);
+                results.add(Result.HANDLED);
+                if (hasOrder) {
+                    predecessors.add(task.event().id());
+                }
+            }
+        }
+        new Inbox().remove(transaction, unhandled);
+        released.addAll(release(turns, transaction, predecessors, now));
+        if (called) {
+            FailPoint.BEFORE_HANDLERS_COMMIT.reached();
+            FailPoint.BEFORE_COMMIT.reached();
+        }
+    }
+
+    private void call(Task task, Connection transaction) throws Throwable {
+        var invocation = new Invocation(task, transaction, published);
+        Throwable failure = task.handler().execution().batchSize() > 1
+                ? invoker.intercepted(task, () -> invoker.call(task, invocation))
+                : invoker.call(task, invocation);
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Moves the events that were held for these into the outbox. */
+    static List<Message> release(Turns turns, Connection transaction, List<UUID> handled, Instant now)
+            throws SQLException {
+        if (handled.isEmpty()) {
+            return List.of();
+        }
+        var successors = turns.release(transaction, handled);
+        new Outbox().insert(transaction, successors, now);
+        return successors;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionState;
+import dev.warren.messaging.inbox.Inbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.postgresql.PGConnection;
+
+/**
+ * The inbox rows that a handler's transaction has inserted.
+ *
+ * <p>A handler can roll back the connection it was given, and the next statement then starts another transaction,
+ * without those rows. To notice that without a round trip, the claim adds the handler's name to {@code
+ * application_name} for the length of the transaction: PostgreSQL notifies the driver when the setting reverts. The name
+ * also shows in {@code pg_stat_activity}.
+ *
+ * @param ids those that were not in the inbox before
+ * @param transactionId PostgreSQL's; empty if nothing was inserted
+ * @param marker the value of {@code application_name} while the transaction lasts
+ */
+record Claim(Set<UUID> ids, String transactionId, String marker) {
+
+    private static final String SETTING = "application_name";
+    /** PostgreSQL truncates the setting to 63 bytes. */
+    private static final int LONGEST_PART = 30;
+
+    private static final String RETURNING = """
+             on conflict do nothing
+            returning message_id, xmin::text as transaction, set_config('application_name', ?, true)""";
+    private static final String ONE = "insert into inbox (handled_at, message_id) values (?, ?)" + RETURNING;
+    /** Sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */
+    private static final String MANY =
+            "insert into inbox (handled_at, message_id) select ?, id from unnest(?::uuid[]) as id order by id"
+                    + RETURNING;
+
+    static Claim insert(Connection transaction, List<Task> tasks, Instant now) throws SQLException {
+        String marker = start(applicationName(transaction)) + " / "
+                + start(tasks.getFirst().handler().name());
+        boolean one = tasks.size() == 1;
+        var rows = Sql.select(
+                transaction,
+                one ? ONE : MANY,
+                row -> Map.entry(row.id("message_id"), row.text("transaction")),
+                now,
+                one ? tasks.getFirst().inboxId() : Sql.array("uuid", tasks, Task::inboxId),
+                marker);
+        var ids = rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        return new Claim(ids, rows.isEmpty() ? "" : rows.getFirst().getValue(), marker);
+    }
+
+    private static String start(String text) {
+        return text.substring(0, Math.min(text.length(), LONGEST_PART));
+    }
+
+    private static String applicationName(Connection connection) throws SQLException {
+        return connection.isWrapperFor(PGConnection.class)
+                ? Objects.requireNonNullElse(
+                        connection.unwrap(PGConnection.class).getParameterStatus(SETTING), "")
+                : "";
+    }
+
+    /** Throws if a commit would not include the claimed rows. */
+    void requireIntact(Connection transaction) throws SQLException {
+        TransactionState.requireNotAborted(transaction);
+        if (!marker.equals(applicationName(transaction)) && !new Inbox().containsAll(transaction, ids)) {
+            throw new IllegalStateException("A handler rolled back the transaction of its event."
+                    + " Throw an exception instead, or roll back to a savepoint");
+        }
+    }
+
+    /** Deletes the rows if a handler committed them and then failed; its retry would be skipped as a duplicate. */
+    int revoke(Connection transaction) throws SQLException {
+        String delete = "delete from inbox where message_id = any(?) and xmin::text = ?";
+        return Sql.update(transaction, delete, Sql.ids(ids), transactionId);
+    }
+}

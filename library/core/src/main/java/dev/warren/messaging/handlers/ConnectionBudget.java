@@ -1,0 +1,113 @@
+package dev.warren.messaging.handlers;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.sql.DataSource;
+
+/**
+ * Limits the database connections that handlers hold together, so that the application and the engine's own threads
+ * still get one. Each group of threads is guaranteed one connection, and the groups share the rest. Thread-safe.
+ */
+final class ConnectionBudget {
+
+    /** The default of HikariCP, assumed for a data source that does not reveal its size. */
+    private static final int USUAL_POOL_SIZE = 10;
+    /** Of Tomcat JDBC and Druid, DBCP, and c3p0 and UCP. */
+    private static final List<String> SIZE_GETTERS = List.of("getMaxActive", "getMaxTotal", "getMaxPoolSize");
+
+    private final int size;
+    private final List<Share> shares = new ArrayList<>();
+    /** Fair, so that a busy group cannot take its connection again ahead of one that waits. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private final Condition released = lock.newCondition();
+
+    ConnectionBudget(int size) {
+        this.size = size;
+    }
+
+    /** @param configured 0 to derive the size from the pool */
+    static ConnectionBudget of(DataSource database, int configured) {
+        int pool = poolSize(database);
+        return new ConnectionBudget(configured > 0 ? configured : Math.max(1, pool - Math.max(2, pool / 5)));
+    }
+
+    private static int poolSize(DataSource database) {
+        int size = hikari(database).map(HikariDataSource::getMaximumPoolSize).orElseGet(() -> sizeByGetter(database));
+        return size > 0 ? size : USUAL_POOL_SIZE;
+    }
+
+    private static Optional<HikariDataSource> hikari(DataSource database) {
+        try {
+            return Optional.ofNullable(database.unwrap(HikariDataSource.class));
+        } catch (SQLException | RuntimeException anotherPool) {
+            return Optional.empty();
+        }
+    }
+
+    private static int sizeByGetter(DataSource database) {
+        for (var method : database.getClass().getMethods()) {
+            if (SIZE_GETTERS.contains(method.getName()) && method.getReturnType() == int.class) {
+                try {
+                    return (int) method.invoke(database);
+                } catch (ReflectiveOperationException | IllegalArgumentException notAccessible) {
+                    return 0;
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** Adds a group of threads; only before any of them starts. */
+    Share newShare() {
+        var share = new Share();
+        shares.add(share);
+        return share;
+    }
+
+    /** The most that one group can hold; 0 if there is not even one connection for each group. */
+    int mostForOneGroup() {
+        return Math.max(0, size - shares.size() + 1);
+    }
+
+    final class Share {
+
+        private int held;
+
+        /** Blocks until the calling thread may take a connection. */
+        void acquire() {
+            lock.lock();
+            try {
+                while (!isAvailable()) {
+                    released.awaitUninterruptibly();
+                }
+                held++;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private boolean isAvailable() {
+            int taken = 0;
+            for (Share share : shares) {
+                taken += held == 0 ? share.held : Math.max(1, share.held);
+            }
+            return taken < size;
+        }
+
+        void release() {
+            lock.lock();
+            try {
+                held--;
+                released.signalAll();
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+}

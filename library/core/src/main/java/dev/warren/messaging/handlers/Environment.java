@@ -1,0 +1,50 @@
+package dev.warren.messaging.handlers;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionState;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.time.Machine;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+
+/**
+ * What handlers need from the rest of the engine.
+ *
+ * @param transactions for handlers and for the engine's statements around them
+ * @param relay takes messages that are committed to the outbox; never blocks
+ * @param relayIfCommitted takes messages that a savepoint may have rolled back; never blocks
+ */
+@API(status = INTERNAL)
+public record Environment(
+        Participant service,
+        DataSource database,
+        Transactions transactions,
+        Machine machine,
+        Consumer<List<Message>> relay,
+        Consumer<List<Message>> relayIfCommitted) {
+
+    <T> T transact(Sql.Work<T> work) throws SQLException {
+        var result = new ArrayList<T>(1);
+        transactions.run(transaction -> {
+            try {
+                result.add(work.in(transaction));
+            } catch (SQLException | RuntimeException e) {
+                Availability.discardIfReadOnly(transaction, e);
+                throw e;
+            }
+            // The application's transaction manager may not check this.
+            TransactionState.requireNotAborted(transaction);
+            return result;
+        });
+        return result.getLast();
+    }
+}

@@ -1,0 +1,272 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.handlers.Attempt.Result;
+import dev.warren.messaging.handlers.Outages.AbandonedException;
+import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.inbox.Suspects;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes a task to its end, and decides whether a failure is the message's own or an outage. Thread-safe. */
+final class Executions {
+
+    private static final Logger log = LoggerFactory.getLogger(Executions.class);
+
+    /** Calls within one attempt, for failures that a concurrent transaction or a broken connection can explain. */
+    private static final int CALLS_AFTER_CONFLICT = 5;
+
+    private static final int CALLS_AFTER_DUPLICATE_KEY = 2;
+    private static final int CALLS_AFTER_LOST_CONNECTION = 3;
+    /** The server closed the connection because this transaction was idle or open for too long. */
+    private static final Set<String> TRANSACTION_TIMEOUTS = Set.of("25P03", "25P04");
+
+    private static final Pattern CONNECTION_LOST = Pattern.compile("08...|57P0[1-3]");
+    /** A suspect that hangs must not stop the other suspects. */
+    private static final int SUSPECT_WAIT_SECONDS = 5;
+
+    private final Environment environment;
+    private final Invoker invoker;
+    private final Outages outages;
+    private final Settlement settlement;
+    private final Monitor monitor;
+    private final Semaphore oneSuspect = new Semaphore(1, true);
+
+    Executions(Environment environment, Invoker invoker, Outages outages, Settlement settlement, Monitor monitor) {
+        this.environment = environment;
+        this.invoker = invoker;
+        this.outages = outages;
+        this.settlement = settlement;
+        this.monitor = monitor;
+    }
+
+    /** Handles a batch in one transaction. Returns the tasks that were not started, or empty if it was rolled back. */
+    Optional<List<Task>> together(List<Task> tasks, ConnectionBudget.Share connections) throws AbandonedException {
+        connections.acquire();
+        try {
+            var attempt = new Attempt(environment, invoker, tasks);
+            Throwable failure = attempt.run();
+            if (failure == null) {
+                return Optional.of(settle(attempt, tasks));
+            }
+            revokeClaim(attempt, tasks.getFirst());
+            log.info(
+                    "A batch of {} messages was rolled back, and each is handled alone: {}",
+                    tasks.size(),
+                    failure.getClass().getName());
+            return Optional.empty();
+        } finally {
+            connections.release();
+        }
+    }
+
+    /** Handles one message, and returns when it is committed or its failure is. */
+    void alone(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        if (!Suspects.isSuspect(task.delivery())) {
+            handle(task, connections);
+            return;
+        }
+        // If two suspects ran together, the one that crashes the process would get the other parked too.
+        boolean exclusive = awaitOtherSuspects();
+        try {
+            var suspects = new Suspects();
+            if (transact(
+                    task,
+                    connections,
+                    it -> suspects.mayBeTried(
+                            it, task.inboxId(), environment.machine().now()))) {
+                handle(task, connections);
+            } else {
+                settlement.fail(task, Failure.CRASH_SUSPECT, null);
+            }
+            transact(task, connections, it -> {
+                suspects.clear(it, task.inboxId());
+                return true;
+            });
+        } finally {
+            if (exclusive) {
+                oneSuspect.release();
+            }
+        }
+    }
+
+    private boolean awaitOtherSuspects() {
+        try {
+            return oneSuspect.tryAcquire(SUSPECT_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException leftByHandler) {
+            return false;
+        }
+    }
+
+    private void handle(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        if (task.handler().execution().transactional()) {
+            connections.acquire();
+            try {
+                inTransaction(task);
+            } finally {
+                connections.release();
+            }
+        } else {
+            withoutTransaction(task, connections);
+        }
+    }
+
+    private void inTransaction(Task task) throws AbandonedException {
+        var backoff = Outages.newBackoff();
+        int calls = 0;
+        while (!invoker.isStopping()) {
+            var attempt = new Attempt(environment, invoker, List.of(task));
+            Throwable failure = attempt.run();
+            if (failure == null) {
+                settle(attempt, List.of(task));
+                return;
+            }
+            if (invoker.isAborted()) {
+                break;
+            }
+            boolean lost = hasLostConnection(attempt, failure);
+            boolean outage = (lost || Failures.of(failure) == Failures.OUTAGE) && outages.awaitEnd(task.delivery());
+            revokeClaim(attempt, task);
+            boolean free = outage || (lost && !attempt.called);
+            if (!free && ++calls >= mostCalls(failure, lost)) {
+                fail(task, failure);
+                return;
+            }
+            log.debug(
+                    "Handler {} is called again without counting an attempt: {}",
+                    task.handler().name(),
+                    failure.getClass().getName());
+            outages.pause(task.delivery(), backoff);
+        }
+        throw new AbandonedException();
+    }
+
+    /** Only the engine's own connection counts: a handler may get the same SQLSTATE from another database. */
+    private static boolean hasLostConnection(Attempt attempt, Throwable failure) {
+        String state = Failures.sqlState(failure).orElse("");
+        if (!attempt.connected) {
+            return attempt.connecting && Failures.of(failure) == Failures.OUTAGE;
+        }
+        return attempt.committing
+                ? CONNECTION_LOST.matcher(state).matches()
+                : attempt.connectionClosed && !TRANSACTION_TIMEOUTS.contains(state);
+    }
+
+    private static int mostCalls(Throwable failure, boolean lostConnection) {
+        return lostConnection
+                ? CALLS_AFTER_LOST_CONNECTION
+                : switch (Failures.of(failure)) {
+                    case COLLISION -> CALLS_AFTER_CONFLICT;
+                    case TAKEN -> CALLS_AFTER_DUPLICATE_KEY;
+                    case OUTAGE, REJECTED -> 1;
+                };
+    }
+
+    private void revokeClaim(Attempt attempt, Task task) throws AbandonedException {
+        Claim claim = attempt.claim;
+        if (claim != null
+                && attempt.called
+                && !attempt.committing
+                && outages.transact(task.delivery(), claim::revoke) > 0) {
+            log.error(
+                    "Handler {} committed its transaction and then failed, so a retry repeats what it had committed."
+                            + " Remove the commit from the handler",
+                    task.handler().name());
+        }
+    }
+
+    private List<Task> settle(Attempt attempt, List<Task> tasks) {
+        settlement.committed(tasks.size(), attempt.published, attempt.released);
+        var notStarted = new ArrayList<Task>();
+        for (int i = 0; i < tasks.size(); i++) {
+            if (attempt.results.get(i) == Result.NOT_STARTED) {
+                notStarted.add(tasks.get(i));
+            } else {
+                settlement.finish(tasks.get(i), attempt.results.get(i));
+            }
+        }
+        return notStarted;
+    }
+
+    private void withoutTransaction(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        var turns = new Turns(environment.service(), task.handler().givenName());
+        boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+        Result result = transact(task, connections, transaction -> {
+            if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
+                return Result.DUPLICATE;
+            }
+            boolean held = hasOrder
+                    && task.handler().ordered()
+                    && turns.hold(
+                            transaction,
+                            task.event().id(),
+                            task.delivery(),
+                            environment.machine().now());
+            return held ? Result.HELD : Result.HANDLED;
+        });
+        if (result == Result.HANDLED) {
+            if (!call(task, connections)) {
+                return;
+            }
+            FailPoint.BEFORE_HANDLERS_COMMIT.reached();
+            var released = transact(task, connections, transaction -> {
+                Instant now = environment.machine().now();
+                new Inbox().insert(transaction, List.of(task.inboxId()), now);
+                return Attempt.release(
+                        turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
+            });
+            FailPoint.AFTER_HANDLERS_COMMIT.reached();
+            settlement.committed(1, List.of(), released);
+        }
+        settlement.finish(task, result);
+    }
+
+    /** Calls a non-transactional handler; returns false if it failed and that is recorded. */
+    private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        while (!invoker.isStopping()) {
+            Throwable failure =
+                    invoker.intercepted(task, () -> invoker.call(task, new Invocation(task, null, List.of())));
+            if (failure == null) {
+                return true;
+            }
+            connections.acquire();
+            try {
+                if (!invoker.isAborted()
+                        && (Failures.of(failure) != Failures.OUTAGE || !outages.awaitEnd(task.delivery()))) {
+                    fail(task, failure);
+                    return false;
+                }
+            } finally {
+                connections.release();
+            }
+        }
+        throw new AbandonedException();
+    }
+
+    private void fail(Task task, Throwable failure) throws AbandonedException {
+        settlement.fail(task, failure);
+        monitor.countFailure(task);
+    }
+
+    private <T> T transact(Task task, ConnectionBudget.Share connections, Sql.Work<T> work) throws AbandonedException {
+        connections.acquire();
+        try {
+            return outages.transact(task.delivery(), work);
+        } finally {
+            connections.release();
+        }
+    }
+}

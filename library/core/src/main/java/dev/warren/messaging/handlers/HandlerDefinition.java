@@ -1,0 +1,58 @@
+package dev.warren.messaging.handlers;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.inbox.Recipient;
+import java.time.Duration;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One handler of one event type.
+ *
+ * @param givenName null for the unnamed handler of its type, which shares the service's inbox ids
+ * @param ordered whether events about one subject are handled in order
+ * @param timeout null for {@code messaging.handlers.timeout}
+ */
+@API(status = INTERNAL)
+public record HandlerDefinition(
+        @Nullable String givenName,
+        String type,
+        boolean ordered,
+        Execution execution,
+        Retries retries,
+        @Nullable Duration timeout,
+        Body body) {
+
+    /** The application's code. */
+    @FunctionalInterface
+    public interface Body {
+        void call(Invocation invocation) throws Exception;
+    }
+
+    /**
+     * How the handler is run; the same for all event types of a named handler.
+     *
+     * @param concurrency the number of its own threads, or 0 if it shares the default thread
+     */
+    public record Execution(boolean transactional, int concurrency, int batchSize, Duration batchTime) {}
+
+    /** Identifies it in logs, metrics and health. */
+    public String name() {
+        return givenName == null ? type : givenName;
+    }
+
+    public boolean hasOwnQueue() {
+        return givenName != null || execution.concurrency() > 0;
+    }
+
+    public String queue(Participant service) {
+        return hasOwnQueue() ? service.handlerQueue(name()) : service.queue();
+    }
+
+    Recipient recipient(Participant service) {
+        return new Recipient(service, givenName);
+    }
+}

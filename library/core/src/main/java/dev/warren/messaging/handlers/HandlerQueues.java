@@ -1,0 +1,210 @@
+package dev.warren.messaging.handlers;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Bindings;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Listener;
+import dev.warren.messaging.broker.Listener.Upkeep;
+import dev.warren.messaging.broker.Sight;
+import dev.warren.messaging.broker.Waits;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Consumes the queues of the handlers that have their own, and pauses handlers. Thread-safe. */
+final class HandlerQueues {
+
+    private static final Logger log = LoggerFactory.getLogger(HandlerQueues.class);
+    /** Enough to keep a fast handler busy, and little enough that instances share the backlog of a slow one. */
+    private static final int PREFETCH_PER_THREAD = 64;
+
+    /** @param prefetch the most for a queue, unless its handler's threads need more */
+    record Broker(Link link, Bindings bindings, int prefetch) {}
+
+    private final Participant service;
+    private final Broker broker;
+    private final BiConsumer<String, Delivery> receiver;
+    private final Map<String, HandlerDefinition> handlers = new TreeMap<>();
+    private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
+    private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+    private final List<Listener> formerQueues = new CopyOnWriteArrayList<>();
+    private final Set<String> paused = ConcurrentHashMap.newKeySet();
+    private volatile boolean consuming;
+    private boolean closed;
+
+    HandlerQueues(
+            Participant service,
+            List<HandlerDefinition> handlers,
+            Broker broker,
+            BiConsumer<String, Delivery> receiver) {
+        this.service = service;
+        this.broker = broker;
+        this.receiver = receiver;
+        handlers.forEach(handler -> this.handlers.put(handler.name(), handler));
+    }
+
+    Set<String> names() {
+        return handlers.keySet();
+    }
+
+    synchronized void start() {
+        if (closed) {
+            return;
+        }
+        handlers.values().stream()
+                .filter(it -> it.hasOwnQueue() && !isPaused(it.name()))
+                .forEach(this::listen);
+        consuming = true;
+        Waits.thread("former-handler-queues", this::consumeFormerQueues).start();
+    }
+
+    private void listen(HandlerDefinition handler) {
+        String queue = handler.queue(service);
+        var execution = handler.execution();
+        int threads = Math.max(1, execution.concurrency());
+        int needed = 2 * threads * execution.batchSize();
+        int prefetch = Math.min(65_535, Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD)));
+        var upkeep = new Upkeep() {
+            @Override
+            public void verify(Connection connection) throws IOException {
+                if (Sight.ofQueue(connection, queue).outcome() == Sight.Outcome.MISSING) {
+                    broker.bindings().verify(connection);
+                }
+            }
+
+            @Override
+            public void hears(Channel channel, String consumed) {
+                // A paused listener leaves its channel open for the messages that were being handled.
+                Channel before = channels.put(queue, channel);
+                if (before != null) {
+                    Link.abort(before);
+                }
+            }
+        };
+        var listener = new Listener(broker.link(), queue, prefetch, upkeep, it -> receiver.accept(queue, it));
+        listeners.put(handler.name(), listener);
+        listener.start();
+    }
+
+    /**
+     * An earlier release may have given a default handler its own queue. That queue is not unbound here: during a rolling
+     * release the old instances unbind the service's queue, and the type could end up bound to neither.
+     */
+    private void consumeFormerQueues() throws InterruptedException {
+        var unchecked = new ArrayDeque<>(
+                handlers.values().stream().filter(it -> !it.hasOwnQueue()).toList());
+        while (!unchecked.isEmpty()) {
+            Connection connection = broker.link().await();
+            if (connection == null) {
+                return;
+            }
+            String queue = service.handlerQueue(unchecked.element().name());
+            try {
+                if (Sight.ofQueue(connection, queue).outcome() == Sight.Outcome.THERE) {
+                    consumeFormer(queue);
+                }
+                unchecked.remove();
+            } catch (IOException | ShutdownSignalException e) {
+                log.debug("Could not check for queue {}: {}", queue, e.getMessage());
+                if (connection.isOpen()) {
+                    unchecked.remove();
+                }
+            }
+        }
+    }
+
+    private synchronized void consumeFormer(String queue) {
+        if (closed) {
+            return;
+        }
+        log.warn(
+                "Queue {} is left from a release with handler concurrency. It is still consumed; delete it once it is empty",
+                queue);
+        var self = new AtomicReference<Listener>();
+        var untilDeleted = new Upkeep() {
+            @Override
+            public void verify(Connection connection) throws IOException {
+                if (Sight.ofQueue(connection, queue).outcome() == Sight.Outcome.MISSING) {
+                    Objects.requireNonNull(self.get()).stop();
+                    throw new IOException("it was deleted");
+                }
+            }
+        };
+        var listener =
+                new Listener(broker.link(), queue, PREFETCH_PER_THREAD, untilDeleted, it -> receiver.accept(queue, it));
+        self.set(listener);
+        formerQueues.add(listener);
+        listener.start();
+    }
+
+    @Nullable
+    String trouble() {
+        if (!consuming) {
+            return "not consuming yet";
+        }
+        return listeners.values().stream()
+                .map(Listener::trouble)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean isPaused(String name) {
+        return paused.contains(name);
+    }
+
+    synchronized void pause(String name) throws InterruptedException {
+        Listener listener = listeners.remove(known(name).name());
+        try {
+            // First, or the broker would deliver the requeued messages here again.
+            if (listener != null) {
+                listener.close();
+            }
+        } finally {
+            if (paused.add(name)) {
+                log.info("Handler {} is paused", name);
+            }
+        }
+    }
+
+    synchronized void resume(String name) {
+        HandlerDefinition handler = known(name);
+        if (paused.remove(name)) {
+            log.info("Handler {} is resumed", name);
+            if (handler.hasOwnQueue() && consuming && !closed) {
+                listen(handler);
+            }
+        }
+    }
+
+    private HandlerDefinition known(String name) {
+        HandlerDefinition handler = handlers.get(name);
+        if (handler == null) {
+            throw new IllegalArgumentException(
+                    "%s has no handler \"%s\"; its handlers are %s".formatted(service.name(), name, names()));
+        }
+        return handler;
+    }
+
+    /** Cancels the consumers without waiting. Their channels stay open for acknowledgements. */
+    synchronized void close() {
+        closed = true;
+        listeners.values().forEach(Listener::stop);
+        formerQueues.forEach(Listener::stop);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.warren.messaging.handlers;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Setting;
+import dev.warren.messaging.Settings;
+import java.time.Duration;
+import org.apiguardian.api.API;
+
+@Setting.Group(name = "messaging.handlers", meaning = "Settings of the library's handlers, under `messaging.handlers`.")
+@API(status = INTERNAL)
+public record HandlerSettings(
+        @Setting(
+                usual = "60s",
+                meaning = "how long a handler may run before it is reported in health, metrics and the log")
+        Duration timeout,
+
+        @Setting(usual = "10s", meaning = "how long a shutdown waits for running handlers before it rolls them back")
+        Duration shutdownTimeout,
+
+        @Setting(
+                usual = "0",
+                meaning = "database connections that handlers may hold together; 0 for the pool's size less a fifth, "
+                        + "and less at least two")
+        int connections) {
+
+    public HandlerSettings {
+        Settings.between("messaging.handlers.timeout", timeout, Duration.ofMillis(1), Duration.ofDays(1));
+        Settings.between("messaging.handlers.shutdown-timeout", shutdownTimeout, Duration.ZERO, Duration.ofHours(1));
+        Settings.between("messaging.handlers.connections", connections, 0, 10_000);
+    }
+}

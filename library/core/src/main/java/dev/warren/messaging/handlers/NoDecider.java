@@ -1,0 +1,47 @@
+package dev.warren.messaging.handlers;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Decider;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.States;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the decider's place in a service that has only handlers: its batch loop gets no inputs and maintains the outbox. */
+@API(status = INTERNAL)
+public final class NoDecider implements Decider<String, Object, Object, Void>, States<String, Object, Object> {
+
+    @Override
+    public Object hear(Object event, long sequence) {
+        throw noInputs();
+    }
+
+    @Override
+    public String key(Object input) {
+        throw noInputs();
+    }
+
+    @Override
+    public Decision<Object, Void> decide(@Nullable Object state, Object input, Instant now) {
+        throw noInputs();
+    }
+
+    @Override
+    public Map<String, Object> load(Connection transaction, Collection<Object> inputs) {
+        throw noInputs();
+    }
+
+    @Override
+    public void save(Connection transaction, Collection<Change<Object>> changes) {
+        throw noInputs();
+    }
+
+    private static IllegalStateException noInputs() {
+        return new IllegalStateException("The service has no decider");
+    }
+}

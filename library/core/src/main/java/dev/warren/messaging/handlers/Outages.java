@@ -1,0 +1,104 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets handler threads wait for the database, and knows why they wait. Thread-safe. */
+final class Outages {
+
+    private static final Logger log = LoggerFactory.getLogger(Outages.class);
+
+    /** The message is left unacknowledged, because the service stops or the broker has it again. */
+    static final class AbandonedException extends Exception {
+        AbandonedException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final Environment environment;
+    private final CountDownLatch stopping;
+    private final Map<Thread, String> waiting = new ConcurrentHashMap<>();
+
+    Outages(Environment environment, CountDownLatch stopping) {
+        this.environment = environment;
+        this.stopping = stopping;
+    }
+
+    @Nullable
+    String cause() {
+        return waiting.values().stream().findAny().orElse(null);
+    }
+
+    /** Commits work of the engine for a delivery, however many tries that takes. */
+    <T> T transact(Delivery delivery, Sql.Work<T> work) throws AbandonedException {
+        return retry(delivery, () -> environment.transact(work)).result();
+    }
+
+    /** Returns false at once if the database accepts writes; otherwise waits until it does and returns true. */
+    boolean awaitEnd(Delivery delivery) throws AbandonedException {
+        return retry(delivery, () -> {
+                    Availability.require(environment.transactions());
+                    return true;
+                })
+                .waited();
+    }
+
+    private record Retried<T>(T result, boolean waited) {}
+
+    private interface Statements<T> {
+        T run() throws SQLException;
+    }
+
+    private <T> Retried<T> retry(Delivery delivery, Statements<T> statements) throws AbandonedException {
+        var backoff = newBackoff();
+        try {
+            while (true) {
+                try {
+                    return new Retried<>(statements.run(), backoff.failures() > 0);
+                } catch (SQLException | RuntimeException e) {
+                    await(delivery, e, backoff);
+                }
+            }
+        } finally {
+            waiting.remove(Thread.currentThread());
+        }
+    }
+
+    static Backoff newBackoff() {
+        return new Backoff(Duration.ofMillis(20), Duration.ofSeconds(2));
+    }
+
+    private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
+        String cause = "the database is unavailable: " + Failures.reason(failure);
+        if (waiting.isEmpty()) {
+            log.warn("Handlers are waiting, because {}", cause);
+        }
+        waiting.put(Thread.currentThread(), cause);
+        pause(delivery, backoff);
+    }
+
+    void pause(Delivery delivery, Backoff backoff) throws AbandonedException {
+        try {
+            if (stopping.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new AbandonedException();
+            }
+        } catch (InterruptedException e) {
+            log.debug("Ignored an interrupt that a handler left behind", e);
+        }
+        if (!delivery.channel().isOpen()) {
+            throw new AbandonedException();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.messaging.events.Heard;
+import dev.warren.messaging.inbox.Suspects;
+import dev.warren.messaging.retry.FailedMessages;
+import io.opentelemetry.api.trace.Span;
+import java.util.UUID;
+
+/**
+ * A delivery that waits for its handler.
+ *
+ * @param number in the order of arrival
+ * @param key tasks with equal keys never run at the same time
+ */
+record Task(
+        long number, Object key, Delivery delivery, HandlerDefinition handler, Heard event, UUID inboxId, Span span) {
+
+    /** Its channel is closed, so the broker delivers the message again. */
+    boolean isStale() {
+        return !delivery.channel().isOpen();
+    }
+
+    MessageMetadata metadata() {
+        var properties = delivery.properties();
+        return new MessageMetadata(
+                event.id(),
+                event.type(),
+                event.at(),
+                FailedMessages.attempts(Headers.of(properties)) + 1,
+                Headers.text(properties, "cloudEvents:causationid"),
+                ApplicationHeaders.of(properties));
+    }
+
+    /** Whether it may share a transaction with others of its handler. */
+    boolean isBatchable() {
+        return handler.execution().batchSize() > 1 && !Suspects.isSuspect(delivery);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.handlers.Outages.AbandonedException;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/** The threads and backlog of one handler with concurrency, or the single thread that the default handlers share. */
+final class Workers {
+
+    private static final Logger log = LoggerFactory.getLogger(Workers.class);
+
+    /** What all groups of workers use. */
+    record Shared(
+            Executions executions,
+            Settlement settlement,
+            Acknowledgements acknowledgements,
+            Predicate<String> isPaused) {}
+
+    final Backlog backlog = new Backlog();
+    final ConnectionBudget.Share connections;
+    private final Shared shared;
+    private final List<Thread> threads;
+
+    Workers(String name, int concurrency, ConnectionBudget.Share connections, Shared shared) {
+        this.connections = connections;
+        this.shared = shared;
+        var factory = Thread.ofPlatform().name(name + "-", 0).daemon().factory();
+        threads = IntStream.range(0, concurrency)
+                .mapToObj(i -> factory.newThread(this::run))
+                .toList();
+    }
+
+    void start() {
+        threads.forEach(Thread::start);
+    }
+
+    /** Returns whether all threads have ended by a time of {@link System#nanoTime}. A handler may itself be the caller. */
+    boolean awaitEnd(long deadline) throws InterruptedException {
+        for (Thread thread : threads) {
+            if (thread.isAlive()
+                    && !thread.equals(Thread.currentThread())
+                    && !thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void run() {
+        while (true) {
+            try {
+                Runnable work = backlog.take(tasks -> () -> work(tasks));
+                if (work == null) {
+                    return;
+                }
+                work.run();
+            } catch (InterruptedException e) {
+                log.debug("Ignored an interrupt that a handler left behind", e);
+            }
+        }
+    }
+
+    private void work(List<Task> tasks) {
+        List<Task> notStarted = List.of();
+        try {
+            notStarted = handle(tasks);
+        } catch (AbandonedException e) {
+            // The tasks may be from several channels, and the broker requeues only those of a closed one.
+            tasks.forEach(task -> Link.abort(task.delivery().channel()));
+        } catch (RuntimeException | Error e) {
+            tasks.forEach(task -> Link.abort(task.delivery().channel()));
+            log.error("The outcome of {} messages could not be recorded; they will be redelivered", tasks.size(), e);
+        } finally {
+            MDC.clear();
+            var returned = notStarted.stream().map(Task::number).collect(Collectors.toSet());
+            tasks.forEach(task -> {
+                if (returned.contains(task.number())) {
+                    backlog.putBack(task);
+                } else {
+                    backlog.finish(task);
+                }
+            });
+        }
+    }
+
+    private List<Task> handle(List<Task> tasks) throws AbandonedException {
+        if (tasks.size() > 1 && tasks.stream().noneMatch(task -> task.isStale() || isPaused(task))) {
+            var notStarted = shared.executions().together(tasks, connections);
+            if (notStarted.isPresent()) {
+                return notStarted.get();
+            }
+        }
+        for (Task task : tasks) {
+            try {
+                if (!task.isStale()) {
+                    handle(task);
+                }
+            } catch (AbandonedException e) {
+                log.debug("Left message {} to the broker", task.event().id());
+            }
+        }
+        return List.of();
+    }
+
+    private void handle(Task task) throws AbandonedException {
+        MDC.put("trace_id", task.span().getSpanContext().getTraceId());
+        MDC.put("event_id", task.event().id().toString());
+        MDC.put("event_type", task.event().type());
+        if (!isPaused(task)) {
+            shared.executions().alone(task, connections);
+        } else if (task.handler().hasOwnQueue()) {
+            shared.acknowledgements().requeue(task.delivery());
+        } else {
+            // The service's queue is still consumed for the other default handlers.
+            shared.settlement().fail(task, Failure.postponed("its handler is paused"), null);
+        }
+    }
+
+    private boolean isPaused(Task task) {
+        return shared.isPaused().test(task.handler().name());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.warren.messaging.inbox;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Headers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.UUID;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The owner of an inbox entry, a retry or a dead letter: the service itself, or one of its named handlers. Deciders and
+ * unnamed handlers act as the service.
+ *
+ * @param name of the handler, or null for the service
+ */
+@API(status = INTERNAL)
+public record Recipient(Participant service, @Nullable String name) {
+
+    /** Holds the {@link #label} on a copy of a message that the service sends to itself. */
+    public static final String HEADER = "warren-handler";
+
+    /** {@link #inboxId} of a named handler, for a row of {@code dead_letters}. */
+    public static final String INBOX_ID_SQL =
+            "encode(substring(sha256(convert_to(handler || ' ' || dead_letters.message_id, 'UTF8')), 1, 16), 'hex')::uuid";
+
+    /** Reads a {@link #label}. Any text that does not name a handler stands for the service. */
+    public static Recipient of(Participant service, @Nullable String label) {
+        String prefix = labelPrefix(service);
+        return new Recipient(
+                service, label != null && label.startsWith(prefix) ? label.substring(prefix.length()) : null);
+    }
+
+    public static Recipient of(Participant service, BasicProperties properties) {
+        return of(service, Headers.text(properties, HEADER));
+    }
+
+    /** How the label of every named handler begins. */
+    public static String labelPrefix(Participant service) {
+        return service.name() + "/";
+    }
+
+    /** Such as {@code shop} or {@code shop/mail}. */
+    public String label() {
+        return name == null ? service.name() : labelPrefix(service) + name;
+    }
+
+    /** The id under which this recipient records a message in the inbox. */
+    public UUID inboxId(UUID message) {
+        if (name == null) {
+            return message;
+        }
+        var hash = ByteBuffer.wrap(sha256().digest((label() + " " + message).getBytes(StandardCharsets.UTF_8)));
+        return new UUID(hash.getLong(), hash.getLong());
+    }
+
+    /** Distinguishes the dead letters of one message id: by body, and by handler. */
+    public byte[] bodyHash(byte[] body) {
+        var digest = sha256();
+        if (name != null) {
+            digest.update((label() + " ").getBytes(StandardCharsets.UTF_8));
+        }
+        return digest.digest(body);
+    }
+
+    /** The queue from which it consumes this type; the service's queue if this release has no other for it. */
+    public String queue(@Nullable String type) {
+        String own = service.handlerQueue(name == null ? String.valueOf(type) : name);
+        return service.queues().containsKey(own) ? own : service.queue();
+    }
+
+    /** Returns the properties with this recipient in their {@link #HEADER}. */
+    public BasicProperties address(BasicProperties properties) {
+        return Headers.with(properties, HEADER, label());
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.warren.spring;
+
+import dev.warren.Event;
+import dev.warren.HandlerBuilder;
+import dev.warren.WarrenBuilder;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.Retries;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.MethodIntrospector.MetadataLookup;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.util.ReflectionUtils;
+
+/** A bean method with {@link WarrenListener}, and how it becomes a handler. */
+record ListenerMethod(ConfigurableListableBeanFactory beans, String bean, Method method, WarrenListener options) {
+
+    ListenerMethod {
+        var parameters = method.getParameterTypes();
+        if (parameters.length != 1 && (parameters.length != 2 || parameters[1] != MessageMetadata.class)) {
+            throw new IllegalStateException(
+                    "%s must take one event, optionally followed by MessageMetadata".formatted(method));
+        }
+    }
+
+    static List<ListenerMethod> findAll(ConfigurableListableBeanFactory beans) {
+        var listeners = new ArrayList<ListenerMethod>();
+        MetadataLookup<WarrenListener> annotation =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, WarrenListener.class);
+        for (String bean : beans.getBeanNamesForType(Object.class, false, false)) {
+            Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
+            if (type != null) {
+                MethodIntrospector.selectMethods(type, annotation)
+                        .forEach((method, options) -> listeners.add(new ListenerMethod(beans, bean, method, options)));
+            }
+        }
+        return listeners;
+    }
+
+    Class<?> event() {
+        return method.getParameterTypes()[0];
+    }
+
+    /** @param all the application's listeners, this one included */
+    void addTo(WarrenBuilder service, List<ListenerMethod> all, TransactionOperations transactions) {
+        long unnamed = all.stream()
+                .filter(it -> it.event().equals(event()) && it.options.name().isEmpty())
+                .count();
+        try {
+            if (options.name().isEmpty() && unnamed == 1) {
+                service.handler(event(), handler -> configure(handler, transactions));
+            } else {
+                service.handler(
+                        options.name().isEmpty() ? derivedName() : options.name(),
+                        event(),
+                        handler -> configure(handler, transactions));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException("Invalid @WarrenListener on %s: %s".formatted(method, e.getMessage()), e);
+        }
+    }
+
+    private String derivedName() {
+        Event event = event().getAnnotation(Event.class);
+        String type = event == null ? event().getSimpleName() : event.value();
+        return String.join(".", bean, method.getName(), type).replaceAll("[^A-Za-z0-9._-]", "_");
+    }
+
+    private void configure(HandlerBuilder<?> handler, TransactionOperations transactions) {
+        if (options.transactional()) {
+            // The flush makes an error in what JPA has deferred this event's own, also in a batch.
+            handler.transactional((event, transaction) -> transactions.executeWithoutResult(status -> {
+                call(event, transaction::message);
+                status.flush();
+            }));
+        } else {
+            handler.nonTransactional((event, message) -> call(event, () -> message));
+        }
+        if (options.concurrency() != 0) {
+            handler.concurrency(options.concurrency());
+        }
+        if (options.batchSize() != 1) {
+            handler.batch(options.batchSize(), duration(options.batchTime()));
+        }
+        if (!options.timeout().isEmpty()) {
+            handler.timeout(duration(options.timeout()));
+        }
+        retries().ifPresent(handler::retries);
+    }
+
+    private Optional<Retries> retries() {
+        if (options.retries() == -1
+                && !(options.retryDelay().isEmpty() && options.maxRetryDelay().isEmpty())) {
+            throw new IllegalArgumentException(
+                    "retryDelay and maxRetryDelay need a number of retries; set retries too");
+        }
+        if (options.retries() == -1 && options.noRetryFor().length == 0) {
+            return Optional.empty();
+        }
+        Retries retries = schedule();
+        for (var type : options.noRetryFor()) {
+            retries = retries.except(type);
+        }
+        return Optional.of(retries);
+    }
+
+    private Retries schedule() {
+        Duration first = options.retryDelay().isEmpty() ? Duration.ofSeconds(1) : duration(options.retryDelay());
+        return switch (options.retries()) {
+            case -1 -> Retries.USUAL;
+            case 0 -> Retries.NONE;
+            default ->
+                options.maxRetryDelay().isEmpty()
+                        ? Retries.times(options.retries(), first)
+                        : Retries.exponential(options.retries(), first, duration(options.maxRetryDelay()));
+        };
+    }
+
+    private Duration duration(String text) {
+        return DurationStyle.detectAndParse(String.valueOf(beans.resolveEmbeddedValue(text)));
+    }
+
+    private void call(Object event, Supplier<MessageMetadata> message) {
+        Object target = beans.getBean(bean);
+        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+        ReflectionUtils.makeAccessible(invocable);
+        Object[] arguments =
+                method.getParameterCount() == 1 ? new Object[] {event} : new Object[] {event, message.get()};
+        ReflectionUtils.invokeMethod(invocable, target, arguments);
+    }
+}
