@@ -188,6 +188,22 @@ public final class LocalPostgres implements AutoCloseable {
         }
     }
 
+    /** Returns a stopped server in another folder, for a copy of this server's data. */
+    synchronized LocalPostgres withSamePasswordIn(Path otherFolder) {
+        var other = new LocalPostgres(otherFolder, programs);
+        other.state = new LocalPostgresState(state.password(), 0, null);
+        other.remember(0, null);
+        return other;
+    }
+
+    Path dataFolder() {
+        return data.path();
+    }
+
+    String superuserPassword() {
+        return state.password();
+    }
+
     private void remember(int port, @Nullable RunningProcess process) {
         state = new LocalPostgresState(state.password(), port, process);
         PrivateFile.writeJson(folder.resolve(LocalPostgresState.FILE), state);

@@ -54,6 +54,7 @@ final class TestFolders {
     private static void cleanUp(Path folder) {
         try {
             RabbitNode.attach(folder).ifPresent(RabbitNode::kill);
+            LocalPgBouncer.killAbandoned(folder);
             LocalPostgres.in(folder, postgresPrograms()).stop();
             Folders.delete(folder);
         } catch (UncheckedIOException e) {
