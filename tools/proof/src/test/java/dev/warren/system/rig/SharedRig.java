@@ -38,6 +38,9 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     private static final Map<String, String> SLOWER_HEARTBEATS =
             Map.of("MESSAGING_REGISTRY_INTERVAL", "1500ms", "MESSAGING_REGISTRY_EXPIRY", "4500ms");
 
+    /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */
+    private static final Map<String, String> RARE_REBINDING = Map.of("MESSAGING_BINDINGS_INTERVAL", "1h");
+
     /** In {@code ./warren test} the services start once and handle one order, so C2 and a CDS archive only cost time. */
     private static final Map<String, String> JVM_FLAGS = Boolean.getBoolean("warren.test.quick")
             ? Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:-AutoCreateSharedArchive")
@@ -69,7 +72,10 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
                 .getStore(Namespace.create(SharedRig.class))
                 .getOrComputeIfAbsent(
                         second ? "second" : "shared",
-                        name -> Rig.at(Site.ofTest(name).with(SLOWER_HEARTBEATS).with(JVM_FLAGS))
+                        name -> Rig.at(Site.ofTest(name)
+                                        .with(SLOWER_HEARTBEATS)
+                                        .with(RARE_REBINDING)
+                                        .with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
     }
