@@ -34,11 +34,23 @@ class TopologyIT {
 
     @Test
     void a_lost_binding_is_made_again_and_counted() {
-        world.unbind("asker.events", TallyService.TALLY.queue(), TallyWorld.ASKED);
-        await().until(() -> service.metered("warren.bindings.repaired") == 1);
+        String queue = TallyService.TALLY.queue();
+        int removals = 0;
+        // The service lists its bindings and then binds all of them. A removal between the two steps is not counted.
+        while (removals < 5 && service.metered("warren.bindings.repaired") == 0) {
+            world.unbind("asker.events", queue, TallyWorld.ASKED);
+            removals++;
+            await().until(() -> isBound(queue, TallyWorld.ASKED));
+        }
         world.ask(tally, 3);
         world.awaitAccountsInOrder();
-        assertThat(service.metered("warren.bindings.repaired")).isEqualTo(1);
+        assertThat(service.metered("warren.bindings.repaired")).isBetween(1.0, (double) removals);
+    }
+
+    private boolean isBound(String queue, String routingKey) {
+        return world.admin.bindings(world.surroundings.vhost()).stream()
+                .anyMatch(binding -> binding.destination().equals(queue)
+                        && binding.routingKey().equals(routingKey));
     }
 
     @Test
