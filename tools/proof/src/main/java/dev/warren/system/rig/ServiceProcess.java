@@ -8,6 +8,7 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Site.Extras;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 public final class ServiceProcess implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(120);
     private static final Duration STOP = Duration.ofSeconds(45);
+
+    /** HotSpot logs this after the last shutdown hook has returned, if it has a CDS archive to write. */
+    private static final String CDS_DUMP_BEGINS = "Preparing for dynamic dump at exit";
 
     private final String name;
     private final Program program;
@@ -103,6 +107,7 @@ public final class ServiceProcess implements AutoCloseable {
             throw new LocalException("STILL_RUNNING", name + " runs as process " + pid() + "; stop or kill it first");
         }
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:ErrorFile=" + log + ".crash"));
+        flags.add("-Xlog:cds+dynamic=info:file=\"%s\"::filecount=0".formatted(cdsLog()));
         flags.addAll(Jvm.place());
         flags.addAll(extras.jvmFlags());
         var builder = program.with()
@@ -162,10 +167,42 @@ public final class ServiceProcess implements AutoCloseable {
         }
     }
 
-    /** Asks the process to stop and blocks until it has; {@code SERVICE_NOT_STOPPED} when that takes longer than 45 s. */
+    /**
+     * Sends SIGTERM and blocks until the process has exited. The service has 45 s to shut down. After its first shutdown since a build, the
+     * JVM also writes a CDS archive, for which it gets up to two more minutes.
+     *
+     * @throws LocalException {@code SERVICE_NOT_STOPPED} when a limit expires; the process is then killed, so it can be launched again
+     */
     public void stop() {
+        stop(STOP);
+    }
+
+    void stop(Duration limit) {
         process.ifPresent(Process::destroy);
-        awaitExit(STOP);
+        if (exitsWithin(limit)) {
+            return;
+        }
+        // The dump needs about seven seconds of CPU time, which takes several times as long on a busy machine.
+        boolean isDumping = hasBegunCdsDump();
+        if (isDumping && exitsWithin(Await.LIMIT)) {
+            return;
+        }
+        LocalException failure = notStopped(isDumping ? limit.plus(Await.LIMIT) : limit);
+        kill();
+        throw failure;
+    }
+
+    boolean hasBegunCdsDump() {
+        try {
+            return Files.readString(cdsLog()).contains(CDS_DUMP_BEGINS);
+        } catch (IOException e) {
+            // A service that is not a JVM has no such log.
+            return false;
+        }
+    }
+
+    private Path cdsLog() {
+        return Path.of(log + ".cds").toAbsolutePath();
     }
 
     /** Ends the process as a crash would. */
@@ -196,17 +233,31 @@ public final class ServiceProcess implements AutoCloseable {
      * Blocks until the process has ended, whoever ended it.
      *
      * @return its exit code; 128 + n after signal n
-     * @throws LocalException {@code SERVICE_NOT_STOPPED} when it still runs after that time
+     * @throws LocalException {@code SERVICE_NOT_STOPPED} when it still runs after that time, with a thread dump excerpt and the end of its log
      */
     public int awaitExit(Duration atMost) {
-        Process ending = process.orElseThrow();
+        if (!exitsWithin(atMost)) {
+            throw notStopped(atMost);
+        }
+        return process.orElseThrow().exitValue();
+    }
+
+    private LocalException notStopped(Duration waited) {
+        return new LocalException(
+                "SERVICE_NOT_STOPPED",
+                "%s (process %s) still runs after %s%s; its log is %s%n%s"
+                        .formatted(
+                                name,
+                                pid(),
+                                waited,
+                                hasBegunCdsDump() ? " and is writing its CDS archive" : "",
+                                log,
+                                StopDiagnostics.of(process.orElseThrow(), log)));
+    }
+
+    private boolean exitsWithin(Duration limit) {
         try {
-            if (!ending.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new LocalException(
-                        "SERVICE_NOT_STOPPED",
-                        "%s (process %s) still runs after %s; its log is %s".formatted(name, pid(), atMost, log));
-            }
-            return ending.exitValue();
+            return process.orElseThrow().waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LocalException("INTERRUPTED", "interrupted while " + name + " was ending", e);
