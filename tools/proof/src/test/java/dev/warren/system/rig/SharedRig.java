@@ -1,5 +1,7 @@
 package dev.warren.system.rig;
 
+import dev.warren.local.Await;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -46,6 +48,9 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
             ? Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:-AutoCreateSharedArchive")
             : Map.of();
 
+    /** How long a running service may take to become ready again after a failed test. */
+    private static final Duration RECOVERY = Duration.ofSeconds(30);
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Rig.class;
@@ -62,8 +67,20 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
         Rig rig = of(context);
         rig.broker().start();
         rig.database().start();
-        rig.services().stream().filter(it -> !it.isAlive()).forEach(ServiceProcess::launch);
+        rig.services().forEach(SharedRig::recover);
         rig.awaitReady();
+    }
+
+    /** A process that is not ready may be suspended or about to exit, so it is replaced. */
+    private static void recover(ServiceProcess service) {
+        service.toBroker().heal();
+        service.toDatabase().heal();
+        if (service.isAlive() && !Await.until(RECOVERY, () -> !service.isAlive() || service.isReady())) {
+            service.kill();
+        }
+        if (!service.isAlive()) {
+            service.launch();
+        }
     }
 
     private static Rig of(ExtensionContext context) {
