@@ -58,6 +58,8 @@ final class Publisher implements AutoCloseable {
 
     private static final int MOST_FOLLOWED = 10_000;
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
     /** @param mayBeOpen whether its transaction may still commit if the row is not visible yet */
     private record Followed(Message message, long since, boolean mayBeOpen) {}
 
@@ -257,10 +259,16 @@ final class Publisher implements AutoCloseable {
         }
     }
 
-    /** What is committed by now is on its way when this returns. */
+    /** Relays the events that are committed by now. If the database does not answer in five seconds, they stay in the outbox. */
     @Override
     public void close() throws InterruptedException {
+        close(CLOSE_TIMEOUT);
+    }
+
+    void close(Duration timeout) throws InterruptedException {
         closing.complete(null);
-        follower.join();
+        if (!follower.join(timeout)) {
+            log.warn("The database did not answer within {}; the latest events stay in the outbox", timeout);
+        }
     }
 }

@@ -30,6 +30,8 @@ final class Repeats implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
     /**
      * A recurring event as the application declares it.
      *
@@ -153,12 +155,13 @@ final class Repeats implements AutoCloseable {
         }
     }
 
+    /** Waits up to five seconds for the database. The next start stores any event that is missing and not yet due. */
     @Override
     public void close() throws InterruptedException {
         closing.complete(null);
         Thread checker = thread;
         if (checker != null) {
-            checker.join();
+            checker.join(CLOSE_TIMEOUT.toMillis());
         }
     }
 }

@@ -1,0 +1,36 @@
+package dev.warren;
+
+import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.local.Await;
+import dev.warren.messaging.events.Message;
+import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+class PublisherTest {
+
+    @Test
+    void closing_returns_while_the_database_does_not_answer() {
+        var testEnded = new CountDownLatch(1);
+        var unresponsive = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    testEnded.await();
+                    throw new SQLException("the test has ended");
+                });
+        var publisher = new Publisher(null, null, unresponsive, Clock.systemUTC(), Duration.ZERO, messages -> {}, List.of());
+        publisher.relayIfCommitted(List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
+        try {
+            assertTimeoutPreemptively(Await.LIMIT, () -> publisher.close(Duration.ofMillis(10)));
+        } finally {
+            testEnded.countDown();
+        }
+    }
+}
