@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -41,10 +42,14 @@ class AdministeredIT {
     @Event(value = "invoice.paid.v1", aliases = "com.example.InvoicePaid")
     record Paid(String invoice) {}
 
+    @Event("books.overdue.v1")
+    record Overdue(String invoice) {}
+
     private static final Request<Paid, Instant> WHEN = new Request<>("invoice.when.v1", Paid.class, Instant.class);
 
     private final TestVhost vhost = TestBroker.freshVhost();
     private final HikariDataSource rowsOnly = new HikariDataSource();
+    private final List<String> reminded = new CopyOnWriteArrayList<>();
     private volatile boolean failing;
     private Warren books;
 
@@ -64,6 +69,18 @@ class AdministeredIT {
                     }
                     Sql.update(transaction.connection(), "insert into paid values (?)", paid.invoice());
                 })
+                .handler(
+                        "reminders",
+                        Overdue.class,
+                        it -> it.concurrency(2)
+                                .retries(Retries.times(1, Duration.ofMillis(10)))
+                                .nonTransactional((overdue, message) -> {
+                                    if (message.attempt() == 1) {
+                                        throw new IllegalStateException("not at first");
+                                    }
+                                    reminded.add(overdue.invoice());
+                                }))
+                .publishes(Overdue.class)
                 .retries(Paid.class, Retries.times(1, Rung.SECOND))
                 .answers(WHEN, paid -> Instant.EPOCH);
         String password = Secrets.newPassword();
@@ -114,6 +131,16 @@ class AdministeredIT {
                         () -> Sql.select(rowsOnly, "select * from paid", row -> row.text("invoice")),
                         it -> it.contains("after " + invoice));
         assertThat(paid).containsOnlyOnce(invoice);
+    }
+
+    @Test
+    void the_imported_rights_suffice_for_a_handler_with_its_own_queue_and_retries() throws Exception {
+        Sql.transact(rowsOnly, it -> {
+            books.publish(it, new Overdue("A-2"));
+            return true;
+        });
+
+        patiently().untilAsserted(() -> assertThat(reminded).containsExactly("A-2"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.warren;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -10,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
@@ -25,8 +25,10 @@ class PublisherTest {
                     testEnded.await();
                     throw new SQLException("the test has ended");
                 });
-        var publisher = new Publisher(null, null, unresponsive, Clock.systemUTC(), Duration.ZERO, messages -> {}, List.of());
-        publisher.relayIfCommitted(List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
+        var publisher =
+                new Publisher(null, null, unresponsive, Clock.systemUTC(), Duration.ZERO, messages -> {}, List.of());
+        publisher.relayIfCommitted(
+                List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
         try {
             assertTimeoutPreemptively(Await.LIMIT, () -> publisher.close(Duration.ofMillis(10)));
         } finally {

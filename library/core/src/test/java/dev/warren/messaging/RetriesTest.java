@@ -3,7 +3,11 @@ package dev.warren.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RetriesTest {
@@ -15,6 +19,49 @@ class RetriesTest {
         assertThat(LongStream.rangeClosed(1, 4)
                         .mapToObj(attempt -> retries.after(attempt).orElse(null)))
                 .containsExactly(Rung.SECOND, Rung.SECOND, Rung.MINUTE, null);
+    }
+
+    @Test
+    void exponential_delays_double_up_to_their_limit_and_vary_within_the_upper_half() {
+        var retries = Retries.exponential(100, Duration.ofMillis(100), Duration.ofSeconds(1));
+
+        Map.of(1, 100L, 2, 200L, 4, 800L, 5, 1_000L, 100, 1_000L).forEach((attempt, step) -> {
+            var delays = Stream.generate(
+                            () -> retries.delayAfter(attempt).orElseThrow().toMillis())
+                    .limit(200)
+                    .collect(Collectors.toSet());
+            assertThat(delays).hasSizeGreaterThan(1).allMatch(it -> it >= step / 2 && it <= step);
+        });
+        assertThat(retries.delayAfter(101)).isEmpty();
+    }
+
+    @Test
+    void a_decider_waits_in_the_next_longer_retry_queue() {
+        var retries = Retries.times(1, Duration.ofMillis(5))
+                .then(1, Duration.ofSeconds(2))
+                .then(1, Duration.ofDays(1));
+
+        assertThat(LongStream.rangeClosed(1, 3)
+                        .mapToObj(attempt -> retries.after(attempt).orElseThrow()))
+                .containsExactly(Rung.SECOND, Rung.TEN_SECONDS, Rung.MINUTE);
+    }
+
+    @Test
+    void an_excluded_type_includes_its_subtypes_and_survives_further_retries() {
+        var retries = Retries.USUAL.except(IllegalArgumentException.class).then(1, Duration.ofHours(1));
+
+        assertThat(retries.excludes(new NumberFormatException())).isTrue();
+        assertThat(retries.excludes(new IllegalStateException())).isFalse();
+        assertThat(Retries.USUAL.excludes(new NumberFormatException())).isFalse();
+    }
+
+    @Test
+    void impossible_delays_are_refused_with_their_value() {
+        assertThatThrownBy(() -> Retries.times(1, Duration.ZERO))
+                .hasMessage("A retry delay must be 1ms..7d but was 0s");
+        assertThatThrownBy(() -> Retries.times(4, Duration.ofDays(2))).hasMessageContaining("7 days but were 8d");
+        assertThatThrownBy(() -> Retries.exponential(3, Duration.ofSeconds(2), Duration.ofSeconds(1)))
+                .hasMessageContaining("2s, but was 1s");
     }
 
     @Test

@@ -85,10 +85,12 @@ final class Invoker {
     @Nullable
     Throwable intercepted(Task task, Supplier<@Nullable Throwable> step) {
         if (interceptors.isEmpty()) {
-            return step.get();
+            try (var watched = monitor.watchAround(task)) {
+                return step.get();
+            }
         }
         var chain = new Chain(task.metadata(), step);
-        try (var watched = monitor.watchInterceptors(task)) {
+        try (var watched = monitor.watchAround(task)) {
             chain.proceed(0);
         } catch (Throwable e) {
             if (!chain.ran) {

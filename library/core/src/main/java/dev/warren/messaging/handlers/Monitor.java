@@ -54,8 +54,8 @@ final class Monitor {
         return new Watch(task, true);
     }
 
-    /** Watches the interceptors, which can hang as a handler can. */
-    Watch watchInterceptors(Task task) {
+    /** Watches the interceptors and the commit, which can hang as a handler can. */
+    Watch watchAround(Task task) {
         return new Watch(task, false);
     }
 
