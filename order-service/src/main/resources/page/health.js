@@ -17,7 +17,7 @@ export function inWords({ status = "UNKNOWN", details = {} }) {
 function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, consuming = "yes", ...others }) {
   const wait = outbox ? `its outbox is ${outbox}` : `${count(outboxPending, "message")} waiting in its outbox`;
   const troubles = [
-    database !== "up" && `its database is away, requests are refused (${database})`,
+    database !== "up" && `it cannot use its database, requests are refused (${database})`,
     broker !== "up" && `the broker is away, ${wait} (${broker})`,
     broker === "up" && publishing === false && `it cannot publish, ${wait}`,
     ...Object.entries(others)

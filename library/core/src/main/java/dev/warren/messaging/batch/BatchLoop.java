@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * whatever lies below the batch's highest delivery tag is finished when that is acknowledged. A batch that is given up takes its
  * channels with it, so that no later acknowledgement can include it.
  *
- * <p>While the database is away deliveries wait unacknowledged and are tried again; commands are refused at once. While the dependency of the
+ * <p>While the database is unavailable deliveries wait unacknowledged and are tried again; commands are refused at once. While the dependency of the
  * service's effects is down deliveries wait as well; commands, results and deadlines go on.
  *
  * <p>{@link ServiceRuntime} gives it a broker and a thread; whoever has neither drives it round by round. Deliveries and commands may come on any
@@ -64,6 +64,12 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private static final int REST = 2;
 
     private static final int TRIES = 5;
+
+    /** How often an input is tried alone, while the database is available, before a lost connection is its own fault. */
+    private static final int TRIES_WHILE_AVAILABLE = 3;
+
+    /** After a fail-over a pool may hold many read-only connections, and each try discards one. */
+    private static final int TRIES_WHILE_READ_ONLY = 50;
 
     public record Surroundings(Database database, Outgoing outgoing, Machine machine, MeterRegistry meters) {}
 
@@ -185,7 +191,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     }
 
     /**
-     * One batch from arrival to acknowledgement. Blocks for as long as the database is away.
+     * One batch from arrival to acknowledgement. Blocks for as long as the database is unavailable.
      *
      * @param wait for the first arrival; after it the batch may be empty, and then only deadlines and the outbox are looked after
      * @throws InterruptedException when the service is stopped before the batch can be finished: the broker has it again
@@ -247,6 +253,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         var batch = arrivals;
         boolean due = housekeeping.expectsDeadlines() && deadlines.areDue(machine.now());
         int tries = 0;
+        int lostConnections = 0;
         while (true) {
             try {
                 // One time for both: where a clock is set forward, deadlines are moved before any can pass.
@@ -261,11 +268,17 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
                 var kind = Failures.of(e);
                 if (kind == Failures.OUTAGE) {
-                    awaitDatabase(e);
-                    batch = batch.stream()
-                            .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
-                            .toList();
-                    continue;
+                    boolean outage = pauseIfOutage(e);
+                    if (outage || Failures.isLostConnection(e)) {
+                        // The commit may have succeeded, and no inbox keeps a command from being applied twice.
+                        batch = batch.stream()
+                                .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
+                                .toList();
+                        if (outage || ++lostConnections == 1) {
+                            continue;
+                        }
+                    }
+                    kind = Failures.REJECTED;
                 }
                 if (kind != Failures.REJECTED) {
                     outcomes.meters.collisions.increment();
@@ -300,10 +313,11 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private void finishAlone(Arrival<I, S> one) throws InterruptedException {
         Arrival<I, S> arrival = null;
         int taken = 0;
+        int failedWhileAvailable = 0;
         while (true) {
             try {
                 arrival = arrival == null ? transaction.suspected(one, machine.now()) : arrival;
-                transaction.commit(List.of(arrival), 0, machine.now());
+                transaction.commitAlone(arrival, machine.now());
                 transaction.clear(one);
                 recovered();
                 housekeeping.decided();
@@ -311,11 +325,17 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
                 var kind = Failures.of(e);
                 if (kind == Failures.OUTAGE) {
-                    awaitDatabase(e);
+                    failedWhileAvailable = pauseIfOutage(e) ? 0 : failedWhileAvailable + 1;
                     if (isRefused(one, e)) {
                         return;
                     }
-                } else if (kind == Failures.COLLISION) {
+                    if (failedWhileAvailable < triesWhileAvailable(one, e)) {
+                        continue;
+                    }
+                    failedWhileAvailable = 0;
+                    kind = Failures.REJECTED;
+                }
+                if (kind == Failures.COLLISION) {
                     outcomes.meters.collisions.increment();
                     pause();
                 } else if (kind == Failures.REJECTED || ++taken >= TRIES) {
@@ -330,6 +350,14 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                 }
             }
         }
+    }
+
+    /** The result of an effect has no retry queue, so it gets further tries here after a time-out too. */
+    private static int triesWhileAvailable(Arrival<?, ?> arrival, Throwable failure) {
+        if (Failures.isReadOnly(failure)) {
+            return TRIES_WHILE_READ_ONLY;
+        }
+        return Failures.isLostConnection(failure) || arrival instanceof Arrival.Result ? TRIES_WHILE_AVAILABLE : 1;
     }
 
     /** What to try instead of an arrival that fails even alone, or null if there is nothing more to be done about it. */
@@ -374,19 +402,30 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         return housekeeping.deadlinesRun() ? batchSize - batch.size() : 0;
     }
 
-    private void awaitDatabase(Throwable cause) throws InterruptedException {
-        if (intake.trouble() == null) {
-            log.warn("the database is away: {}; messages wait, commands are refused", Failures.reason(cause));
+    /** Returns false at once if the database is available in spite of the failure. */
+    private boolean pauseIfOutage(Throwable failure) throws InterruptedException {
+        Throwable cause = database.outage(failure).orElse(null);
+        if (cause == null) {
+            return false;
         }
-        intake.close("the database is away", cause);
+        String diagnosis = Failures.describeOutage(cause);
+        if (intake.trouble() == null) {
+            log.warn("{}; messages wait, commands are refused", diagnosis);
+        }
+        intake.closeForOutage(diagnosis, cause);
         intake.forgetStale();
+        housekeeping.suspendDeadlines();
         housekeeping.hurry();
         pause();
+        return true;
     }
 
     private boolean isRefused(Arrival<I, S> arrival, Throwable cause) {
         if (arrival instanceof Arrival.Command<I, S> command) {
-            intake.refuse(command, cause);
+            String reason = intake.trouble() == null
+                    ? "the database did not complete the transaction"
+                    : "the database is unavailable";
+            intake.refuse(command, reason, cause);
             return true;
         }
         return false;

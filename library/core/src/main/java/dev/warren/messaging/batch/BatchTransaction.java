@@ -45,6 +45,15 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     void commit(List<Arrival<I, S>> batch, int room, Instant now) throws SQLException {
         var confirmed =
                 batch.isEmpty() || deletion.isDue(now) ? surroundings.outgoing().takeConfirmed() : List.<UUID>of();
+        commit(batch, room, now, confirmed);
+    }
+
+    /** Leaves the outbox cleanup to the next batch, so that its failure is not blamed on the arrival. */
+    void commitAlone(Arrival<I, S> arrival, Instant now) throws SQLException {
+        commit(List.of(arrival), 0, now, List.of());
+    }
+
+    private void commit(List<Arrival<I, S>> batch, int room, Instant now, List<UUID> confirmed) throws SQLException {
         if (batch.isEmpty() && confirmed.isEmpty() && room == 0) {
             return;
         }

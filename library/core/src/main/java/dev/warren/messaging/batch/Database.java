@@ -2,6 +2,7 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
@@ -11,6 +12,7 @@ import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Publishing;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /** The service's database and the runtime's own tables in it. */
@@ -24,12 +26,17 @@ public record Database(
 
     <T> T run(Sql.Work<T> work) throws SQLException {
         var result = new ArrayList<T>(1);
-        transactions.run(transaction -> {
+        Availability.run(transactions, transaction -> {
             result.add(work.in(transaction));
             // The application's transaction manager may not check this.
             TransactionState.requireNotAborted(transaction);
             return result;
         });
         return result.getLast();
+    }
+
+    /** See {@link Availability#outage}. */
+    Optional<Throwable> outage(Throwable failure) {
+        return Availability.outage(transactions, failure);
     }
 }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,9 @@ final class Housekeeping<S, I> {
     private static final Duration SHORTEST_OUTAGE = Duration.ofSeconds(5);
 
     private static final int CLAIMED_AT_ONCE = 1000;
+
+    /** After moving the deadlines has timed out, the sweep runs without it for this long, counted from its start. */
+    private static final Duration MOVING_PAUSE = Duration.ofSeconds(40);
 
     /** Beyond it the figure tells nobody more. */
     private static final int OVERDUE_COUNTED = 1000;
@@ -52,6 +56,9 @@ final class Housekeeping<S, I> {
     private boolean publishing;
     private boolean outageCounted;
     private boolean moreWaits;
+    private boolean movingDeadlines;
+    private @Nullable Instant movingFailedAt;
+    private int claimedAtOnce = CLAIMED_AT_ONCE;
     private boolean deadlinesExpected = true;
     private volatile Backlog backlog = new Backlog(0, null);
     private volatile int overdue;
@@ -133,19 +140,37 @@ final class Housekeeping<S, I> {
     /**
      * Does what is due; called often, on the writing thread.
      *
-     * @throws SQLException if the database is away: nothing else concerns the batch
+     * @throws SQLException if the database is unavailable or the connection was lost: nothing else concerns the batch
      */
     void run(Instant now) throws SQLException {
         try {
             keep(now);
-        } catch (SQLException e) {
-            if (Failures.of(e) == Failures.OUTAGE) {
+        } catch (SQLException | RuntimeException e) {
+            if (Failures.of(e) != Failures.OUTAGE) {
+                if (e instanceof SQLException) {
+                    log.error("Housekeeping failed and is tried again: {}", Failures.reason(e));
+                } else {
+                    log.error("Housekeeping failed and is tried again", e);
+                }
+                return;
+            }
+            suspendDeadlines();
+            if (Failures.isLostConnection(e) || database.outage(e).isPresent()) {
+                hurry();
                 throw e;
             }
-            log.error("the service cannot look after its tables: {}; trying on", Failures.reason(e));
-        } catch (RuntimeException e) {
-            log.error("the service cannot look after its tables; trying on", e);
+            log.error("Housekeeping failed and is tried again with less work: {}", Failures.reason(e));
+            if (movingDeadlines) {
+                movingFailedAt = now;
+            } else {
+                claimedAtOnce = Math.max(1, claimedAtOnce / 4);
+            }
         }
+    }
+
+    /** Lets no deadline pass until the deadlines have been moved by the length of the outage. */
+    void suspendDeadlines() {
+        outageCounted = false;
     }
 
     private void keep(Instant now) throws SQLException {
@@ -163,9 +188,18 @@ final class Housekeeping<S, I> {
         // A backlog drains as fast as it is confirmed, not by the second.
         if (due || publishing && moreWaits && outgoing.isHalfEmpty()) {
             moreWaits = false;
-            int room = publishing ? Math.min(outgoing.room(), CLAIMED_AT_ONCE) : 0;
-            List<Message> claimed = database.run(transaction -> keep(transaction, now, due, room));
-            outageCounted = publishing && (due || outageCounted);
+            int room = publishing ? Math.min(outgoing.room(), claimedAtOnce) : 0;
+            boolean move = due && publishing && !isMovingPaused(now);
+            List<Message> claimed = database.run(transaction -> {
+                movingDeadlines = move;
+                if (move) {
+                    moveDeadlines(transaction, now);
+                    movingDeadlines = false;
+                }
+                return keep(transaction, now, due, room);
+            });
+            outageCounted = publishing && (move || outageCounted);
+            claimedAtOnce = Math.min(CLAIMED_AT_ONCE, claimedAtOnce + 1 + claimedAtOnce / 8);
             // Large ones come as others have left: there may be more of them.
             moreWaits = room > 0
                     && (claimed.size() == room
@@ -174,11 +208,13 @@ final class Housekeeping<S, I> {
         }
     }
 
+    private boolean isMovingPaused(Instant now) {
+        return movingFailedAt != null
+                && Duration.between(movingFailedAt, now).abs().compareTo(MOVING_PAUSE) < 0;
+    }
+
     /** @return what is to be published again */
     private List<Message> keep(Connection transaction, Instant now, boolean due, int room) throws SQLException {
-        if (due && publishing) {
-            moveDeadlines(transaction, now);
-        }
         List<Message> claimed = room == 0
                 ? List.of()
                 : database.outbox().claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());

@@ -53,6 +53,7 @@ final class Intake<I, S> implements Commands<I, S> {
     private final int usual;
     private volatile boolean stopping;
     private volatile @Nullable String closed = "the database is not prepared yet";
+    private volatile @Nullable String diagnosis;
 
     /** @param usual so many messages that nobody waits for them to be published: what a batch says waits for a moment, too */
     Intake(Outgoing outgoing, Housekeeping<?, ?> outbox, Outcomes<I, S> outcomes, Machine machine, int usual) {
@@ -107,17 +108,26 @@ final class Intake<I, S> implements Commands<I, S> {
         refuse(command, reason == null ? "the input was given up" : reason, cause);
     }
 
-    private void refuse(Arrival.Command<I, S> command, String reason, @Nullable Throwable cause) {
+    void refuse(Arrival.Command<I, S> command, String reason, @Nullable Throwable cause) {
         outcomes.fail(command, new UnavailableException(reason, RETRY_AFTER, cause));
     }
 
     @Nullable
     String trouble() {
-        return closed;
+        String reason = closed;
+        String details = diagnosis;
+        return reason == null || details == null ? reason : details;
     }
 
     void open() {
         closed = null;
+        diagnosis = null;
+    }
+
+    /** Closes for an outage. The diagnosis may name tables and hosts, so it is for health and not for callers. */
+    void closeForOutage(String diagnosis, Throwable cause) {
+        this.diagnosis = diagnosis;
+        close("the database is unavailable", cause);
     }
 
     /** Refuses the commands that wait and those that will come. */

@@ -24,6 +24,7 @@ record Rehearsal<I, S>(BatchTransaction<?, S, I, ?> batches) {
     List<String> failures(List<DeadLetter> letters) throws SQLException {
         var reasons = new ArrayList<String>();
         var left = new ArrayDeque<>(letters);
+        int leftAtLostConnection = -1;
         while (!left.isEmpty()) {
             try {
                 batches.surroundings().database().run(transaction -> {
@@ -33,10 +34,13 @@ record Rehearsal<I, S>(BatchTransaction<?, S, I, ?> batches) {
                     throw new Over();
                 });
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-                if (Failures.of(e) == Failures.OUTAGE) {
+                if (batches.surroundings().database().outage(e).isPresent()) {
                     throw e;
                 }
-                if (left.poll() != null) {
+                if (Failures.isLostConnection(e) && leftAtLostConnection != left.size()) {
+                    // One lost connection says nothing about the letter, so it is tried again.
+                    leftAtLostConnection = left.size();
+                } else if (left.poll() != null) {
                     reasons.add(FailedMessages.Failure.reasonOf(e));
                 }
             }

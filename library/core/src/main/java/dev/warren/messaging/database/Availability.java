@@ -4,44 +4,118 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apiguardian.api.API;
 
 /** Finds out whether the database accepts writes. An SQLSTATE alone does not tell an outage from one bad statement. */
 @API(status = INTERNAL)
 public final class Availability {
 
-    /** PostgreSQL's {@code read_only_sql_transaction}. */
-    private static final String READ_ONLY = "25006";
+    /** Ends a check even if the pool keeps handing out connections that were discarded. */
+    private static final int MOST_DISCARDED = 200;
+
+    /** Every message needs both tables, so a lock on either is an outage. */
+    private static final String WRITE =
+            "with unchanged as (delete from outbox where false) delete from inbox where false";
+
+    private static final String SESSION_AGE = """
+            select (1000 * extract(epoch from clock_timestamp() - backend_start))::bigint as millis
+            from pg_stat_activity where pid = pg_backend_pid()""";
 
     private Availability() {}
 
     /**
-     * Runs a write that changes nothing, in a new transaction.
+     * Runs a write that changes nothing, in a new transaction. Discards read-only connections until it gets one that is
+     * writable or new, so one call gets past all that a pool has kept from before a fail-over.
      *
      * @throws SQLException with the cause if the database is unreachable or read-only
      */
     public static void require(Transactions transactions) throws SQLException {
-        transactions.run(transaction -> {
+        long began = System.nanoTime();
+        for (int discarded = 0; ; discarded++) {
+            boolean isFirst = discarded == 0;
+            var mayBeStale = new AtomicBoolean();
             try {
-                return Sql.update(transaction, "delete from inbox where false");
-            } catch (SQLException e) {
-                discardIfReadOnly(transaction, e);
+                run(transactions, transaction -> {
+                    mayBeStale.set(isFirst || wasOpenedBefore(transaction, began));
+                    return Sql.update(transaction, WRITE);
+                });
+                return;
+            } catch (SQLException | RuntimeException e) {
+                if (!Failures.isReadOnly(e) || !mayBeStale.get() || discarded == MOST_DISCARDED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static boolean wasOpenedBefore(Connection connection, long nanoTime) throws SQLException {
+        var ages = Sql.select(connection, SESSION_AGE, row -> row.number("millis"));
+        return !ages.isEmpty() && ages.getFirst() > TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanoTime);
+    }
+
+    /**
+     * Decides whether a failure is an outage, and checks the database if {@linkplain Failures#isAmbiguous the SQLSTATE
+     * does not tell}. Call it after the failed transaction has ended. Blocks as long as the pool does.
+     *
+     * @return the cause of the outage, or empty if there is none
+     */
+    public static Optional<Throwable> outage(Transactions transactions, Throwable failure) {
+        if (!Failures.isAmbiguous(failure)) {
+            return Failures.of(failure) == Failures.OUTAGE ? Optional.of(failure) : Optional.empty();
+        }
+        try {
+            require(transactions);
+            return Optional.empty();
+        } catch (SQLException | RuntimeException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /**
+     * Runs the work in a transaction of any manager, and discards the connection if it is read-only. If the work loses
+     * its connection, that failure is thrown, even where the manager would report only its failed rollback.
+     */
+    public static void run(Transactions transactions, Sql.Work<?> work) throws SQLException {
+        var failure = new AtomicReference<Exception>();
+        try {
+            transactions.run(transaction -> {
+                try {
+                    return work.in(transaction);
+                } catch (SQLException | RuntimeException e) {
+                    discardIfReadOnly(transaction, e);
+                    failure.set(e);
+                    throw e;
+                }
+            });
+        } catch (SQLException | RuntimeException e) {
+            Exception first = failure.get();
+            if (first == null
+                    || !Failures.isLostConnection(first)
+                    || Failures.causes(e).contains(first)) {
                 throw e;
             }
-        });
+            if (first instanceof SQLException sql) {
+                throw sql;
+            }
+            throw (RuntimeException) first;
+        }
     }
 
     /**
      * Closes the physical connection if the failure shows that it is read-only. After a fail-over a pool would keep
-     * handing it out, because it still passes validation.
+     * handing it out, because it still passes validation. A connection that the application set to read-only is kept.
      */
     public static void discardIfReadOnly(Connection connection, Throwable failure) {
-        if (Failures.sqlState(failure).filter(READ_ONLY::equals).isPresent()) {
-            try {
+        try {
+            if (Failures.isReadOnly(failure) && !connection.isClosed() && !connection.isReadOnly()) {
                 connection.abort(Runnable::run);
-            } catch (SQLException e) {
-                failure.addSuppressed(e);
             }
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
         }
     }
 }

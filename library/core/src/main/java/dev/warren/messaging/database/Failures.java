@@ -6,10 +6,12 @@ import dev.warren.messaging.UntrustedPeerException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.postgresql.util.PSQLException;
@@ -17,7 +19,10 @@ import org.postgresql.util.PSQLException;
 /** What a database error means for the batch that met it. */
 @API(status = INTERNAL)
 public enum Failures {
-    /** The database is away, refuses work, or is not what the service needs: the same batch again, when it is back. */
+    /**
+     * The database may be unavailable, or lacks something that the service needs: the same batch again, when it is back.
+     * {@link Availability#outage} checks whether it really is.
+     */
     OUTAGE,
     /** Another transaction was faster: roll back and decide again, as often as it takes. */
     COLLISION,
@@ -25,6 +30,13 @@ public enum Failures {
     TAKEN,
     /** Something in the batch cannot be stored: find out which input, alone. */
     REJECTED;
+
+    /** PostgreSQL's {@code read_only_sql_transaction}. */
+    private static final String READ_ONLY = "25006";
+
+    /** An open connection broke, or was ended by the server, by a pooler, or by Warren because it was read-only. */
+    private static final Set<String> LOST_CONNECTION =
+            Set.of("08003", "08006", "08P01", "25P03", "25P04", "57P01", "57P02", "57P05", READ_ONLY);
 
     /** By SQLSTATE (PostgreSQL manual, appendix A). What the database has not said is the fault of something in the batch. */
     public static Failures of(Throwable e) {
@@ -62,6 +74,8 @@ public enum Failures {
             case TransactionState.ABORTED -> REJECTED;
             // no such table, no right to it: a deployment that is not finished, not a message that is wrong
             case "42P01", "42501", "3F000" -> OUTAGE;
+            // a named statement is missing or exists already: a pooler has changed the session
+            case "26000", "42P05" -> OUTAGE;
             default -> ofClass(state.substring(0, 2));
         };
     }
@@ -74,6 +88,48 @@ public enum Failures {
             case "08", "28", "3D", "53", "57", "58", "25", "55" -> OUTAGE;
             default -> REJECTED;
         };
+    }
+
+    /** Returns whether the failure is an {@link #OUTAGE} that one transaction can also cause in a healthy database. */
+    public static boolean isAmbiguous(Throwable e) {
+        return of(e) == OUTAGE
+                && stateOfStatement(e)
+                        .filter(state -> LOST_CONNECTION.contains(state) || state.matches("(25|55|57)..."))
+                        .isPresent();
+    }
+
+    /** Returns whether the connection is gone. Another one may work, and a commit that was under way may have succeeded. */
+    public static boolean isLostConnection(Throwable e) {
+        return stateOfStatement(e).filter(LOST_CONNECTION::contains).isPresent();
+    }
+
+    /** Returns whether a write was refused because the transaction or the server is read-only. */
+    public static boolean isReadOnly(Throwable e) {
+        return sqlState(e).filter(READ_ONLY::equals).isPresent();
+    }
+
+    /** Returns whether a statement was cancelled, usually by {@code statement_timeout}. */
+    public static boolean isCancelled(Throwable e) {
+        return sqlState(e).filter("57014"::equals).isPresent();
+    }
+
+    /** A pool that has no connection reports the SQLSTATE of its last attempt to connect, which is left out here. */
+    private static Optional<String> stateOfStatement(Throwable e) {
+        return said(e).filter(it -> !(it instanceof SQLTransientConnectionException))
+                .map(SQLException::getSQLState);
+    }
+
+    /** Describes an outage for health and the log: its kind, the database's own message, and what to do if that is known. */
+    public static String describeOutage(Throwable e) {
+        String description = switch (sqlState(e).orElse("")) {
+            case "42P01", "3F000" -> "a table or schema is missing: %s; run the migrations or correct the name";
+            case "42501" -> "the database role lacks a privilege: %s; grant it";
+            case "26000", "42P05" ->
+                "the pooler does not support named statements: %s; add prepareThreshold=0 to the JDBC URL";
+            case READ_ONLY -> "the database is read-only: %s";
+            default -> "the database is unavailable: %s";
+        };
+        return description.formatted(reason(e));
     }
 
     /** Whether what was stored breaks a rule, however often it is tried: data exceptions and integrity constraints. */

@@ -20,7 +20,8 @@ import org.postgresql.PGStatement;
 
 /**
  * Statements, each with its values in their order: what JDBC takes, and instants, constants by their name, bytes without a further copy, and
- * {@link Values arrays}. Stateless, and blocks on the database.
+ * {@link Values arrays}. Stateless, and blocks on the database. A connection that refuses a write because its server is
+ * read-only is closed, so that a pool replaces it after a fail-over.
  */
 @API(status = STABLE)
 public final class Sql {
@@ -69,6 +70,7 @@ public final class Sql {
                 transaction.commit();
                 return result;
             } catch (SQLException | RuntimeException | Error e) {
+                Availability.discardIfReadOnly(transaction, e);
                 rollback(transaction, e);
                 throw e;
             }
@@ -89,6 +91,9 @@ public final class Sql {
         try (var statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             return statement.executeUpdate();
+        } catch (SQLException e) {
+            Availability.discardIfReadOnly(connection, e);
+            throw e;
         }
     }
 
@@ -104,6 +109,9 @@ public final class Sql {
             throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
             return read(statement, reader, values);
+        } catch (SQLException e) {
+            Availability.discardIfReadOnly(connection, e);
+            throw e;
         }
     }
 
@@ -116,9 +124,22 @@ public final class Sql {
             Connection connection, String sql, int atOnce, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
-            statement.unwrap(PGStatement.class).setPrepareThreshold(FROM_THE_FIRST_TIME_ON);
+            preferBinary(statement);
             statement.setFetchSize(atOnce);
             return read(statement, reader, values);
+        } catch (SQLException e) {
+            Availability.discardIfReadOnly(connection, e);
+            throw e;
+        }
+    }
+
+    /** Binary transfer needs a named statement, which {@code prepareThreshold=0} rules out for the sake of a pooler. */
+    private static void preferBinary(PreparedStatement statement) throws SQLException {
+        if (statement.isWrapperFor(PGStatement.class)) {
+            var driver = statement.unwrap(PGStatement.class);
+            if (driver.getPrepareThreshold() != 0) {
+                driver.setPrepareThreshold(FROM_THE_FIRST_TIME_ON);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package dev.warren.messaging.retention;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Failures;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
@@ -74,10 +75,20 @@ public final class Cleaner implements AutoCloseable {
 
     private void clean(AgedRows table) throws InterruptedException {
         try {
-            int cleaned;
+            int limit = settings.batchSize();
             do {
-                cleaned = batch(table);
-            } while (cleaned == settings.batchSize() && !Waits.happens(stopping, BREATH));
+                try {
+                    if (batch(table, limit) < limit) {
+                        break;
+                    }
+                } catch (SQLException e) {
+                    if (!Failures.isCancelled(e) || limit == 1) {
+                        throw e;
+                    }
+                    // A batch of this size would exceed the server's statement_timeout in every round.
+                    limit = Math.max(1, limit / 4);
+                }
+            } while (!Waits.happens(stopping, BREATH));
             if (troubled.remove(table.what())) {
                 log.info("old rows of {} are cleaned again", table.what());
             }
@@ -92,10 +103,10 @@ public final class Cleaner implements AutoCloseable {
         }
     }
 
-    private int batch(AgedRows table) throws SQLException {
+    private int batch(AgedRows table, int limit) throws SQLException {
         try (var connection = database.getConnection()) {
             connection.setAutoCommit(true);
-            int cleaned = table.clean(connection, clock.instant(), settings.batchSize());
+            int cleaned = table.clean(connection, clock.instant(), limit);
             counter(table).increment(cleaned);
             return cleaned;
         }

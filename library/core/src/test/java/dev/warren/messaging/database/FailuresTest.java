@@ -31,6 +31,7 @@ class FailuresTest {
         "55000, OUTAGE", // does not accept connections
         "42P01, OUTAGE", // table is not there yet
         "42501, OUTAGE", // right is not granted yet
+        "42P05, OUTAGE", // named statement behind a pooler
         "40001, COLLISION", // serialization failure
         "40P01, COLLISION", // deadlock
         "23505, TAKEN", // unique violation
@@ -54,6 +55,26 @@ class FailuresTest {
         assertThat(Failures.of(new SQLTransientConnectionException("timed out after 1000ms")))
                 .isEqualTo(Failures.OUTAGE);
         assertThat(Failures.of(new SQLException("no", "0"))).isEqualTo(Failures.OUTAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "57014, true, false",
+        "55P03, true, false",
+        "25001, true, false",
+        "57P01, true, true",
+        "25P03, true, true",
+        "08006, true, true",
+        "08001, false, false",
+        "53100, false, false",
+        "42P01, false, false",
+        "25P02, false, false"
+    })
+    void some_states_need_a_check_of_the_database(String state, boolean ambiguous, boolean lostConnection) {
+        assertThat(Failures.isAmbiguous(new SQLException("no", state))).isEqualTo(ambiguous);
+        assertThat(Failures.isLostConnection(new SQLException("no", state))).isEqualTo(lostConnection);
+        assertThat(Failures.isAmbiguous(new SQLTransientConnectionException("the pool timed out", state)))
+                .isFalse();
     }
 
     @Test

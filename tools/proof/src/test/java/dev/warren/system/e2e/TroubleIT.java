@@ -79,7 +79,7 @@ class TroubleIT {
         assertThat(Await.until(SOON, () -> !system.service("order-service").isReady()))
                 .as("not ready without a database")
                 .isTrue();
-        assertThat(told("consuming")).startsWith("paused: the database is away");
+        assertThat(told("consuming")).startsWith("paused: the database is unavailable: ");
         assertThat(system.service("order-service").metric("warren_database_available\\{.*"))
                 .isZero();
 

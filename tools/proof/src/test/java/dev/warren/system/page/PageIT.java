@@ -145,8 +145,8 @@ class PageIT {
     void one_instance_that_is_not_well_is_told_of_beside_another_that_is() throws Exception {
         int first = system.service("notification-service").port();
         try (var other = new UnwellInstance(system, "notification-service")) {
-            visit.sees("alarms", "notification-service at port %s: its database is away".formatted(other.port()));
-            assertThat(row("services", "port " + other.port())).containsText("its database is away");
+            visit.sees("alarms", "notification-service at port %s: it cannot use its database".formatted(other.port()));
+            assertThat(row("services", "port " + other.port())).containsText("it cannot use its database");
             assertThat(row("services", "port " + first)).containsText("well");
         }
         system.awaitReady();
