@@ -293,7 +293,9 @@ public final class Messaging implements AutoCloseable {
      */
     public void awaitTables(Duration patience) throws InterruptedException {
         var started = served(runtime);
-        while (!tables.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        started.databaseRefused().thenRun(tables::countDown);
+        while (!tables.await(patience.toMillis(), TimeUnit.MILLISECONDS)
+                || started.databaseRefused().isDone()) {
             if (!started.isMigrating()) {
                 throw new IllegalStateException(
                         "%s cannot start: %s".formatted(served(participant).name(), started.databaseTrouble()));

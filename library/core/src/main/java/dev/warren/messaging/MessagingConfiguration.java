@@ -187,7 +187,13 @@ public record MessagingConfiguration(
                     usual = "true",
                     meaning = "whether the application's own scripts in `db/migration` run as well; not where it runs "
                             + "them itself")
-            boolean applicationScripts) {
+            boolean applicationScripts,
+
+            @Setting(
+                    meaning = "a JDBC URL for migrations that leads directly to PostgreSQL, where the data source "
+                            + "leads to a pooler such as PgBouncer; without it they connect as the data source does")
+            @Nullable
+            String url) {
 
         /** Everything by the role of {@code datasources.default}. */
         public static final MigrationsConfiguration BY_APPLICATION =
@@ -199,7 +205,24 @@ public record MessagingConfiguration(
             this(username, password, byOwnerOnly, only, true);
         }
 
+        /** Without a URL of their own. */
+        public MigrationsConfiguration(
+                @Nullable String username,
+                @Nullable String password,
+                boolean byOwnerOnly,
+                boolean only,
+                boolean applicationScripts) {
+            this(username, password, byOwnerOnly, only, applicationScripts, null);
+        }
+
         public MigrationsConfiguration {
+            url = url == null || url.isBlank() ? null : url;
+            if (url != null && !url.startsWith("jdbc:")) {
+                // The rest may contain a password.
+                throw new IllegalArgumentException(
+                        "messaging.migrations.url must be a JDBC URL such as jdbc:postgresql://host:5432/database but began with '%s'"
+                                .formatted(url.split("[^A-Za-z0-9.-]", 2)[0]));
+            }
             if (username == null && password != null) {
                 throw new IllegalArgumentException(
                         "messaging.migrations.username must name the role that owns the database but was not set beside"

@@ -4,8 +4,10 @@ import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.migrations.Migrations;
+import dev.warren.messaging.migrations.UnsupportedDatabaseException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,10 @@ final class Preparation {
     private static final Logger log = LoggerFactory.getLogger(Preparation.class);
 
     private final Migrations migrations;
+
+    /** Completes if the database is one that waiting cannot fix. */
+    final CompletableFuture<Void> refused = new CompletableFuture<>();
+
     private volatile @Nullable String trouble = "the database is not prepared yet";
 
     Preparation(Migrations migrations) {
@@ -55,6 +61,9 @@ final class Preparation {
                     log.warn("{}; trying on", reason);
                 }
                 trouble = reason;
+                if (e instanceof UnsupportedDatabaseException) {
+                    refused.complete(null);
+                }
             }
         } while (!stopping.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS));
         throw new InterruptedException("stopped before the database was there");

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -195,6 +196,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     /** Whether tables are being made or changed, which may take hours. */
     public boolean isMigrating() {
         return preparation.isUnderway();
+    }
+
+    /** Completes if the database is not PostgreSQL; {@link #databaseTrouble} names it. */
+    public CompletableFuture<Void> databaseRefused() {
+        return preparation.refused;
     }
 
     /** Why nothing is heard, or null if the queue is consumed. */

@@ -39,7 +39,7 @@ public final class Migrations {
     private final Duration progressTold;
     private volatile String underway = "";
 
-    /** @param database the connections of the application's role, from HikariCP's pool if an owner is set */
+    /** @param database the connections of the application's role */
     public Migrations(DataSource database, MigrationsConfiguration settings) {
         this(
                 database,
@@ -60,26 +60,38 @@ public final class Migrations {
      * ended half-way is taken up again by the next call, of whatever process.
      *
      * @throws MigrationsRefused {@code NOT_THE_OWNER}, {@code TABLES_WITHHELD}, {@code MORE_THAN_DML}: roles have to be changed first
+     * @throws UnsupportedDatabaseException {@code NOT_POSTGRESQL}
      * @throws MigrationsDelayed {@code TABLE_IN_USE}: to be called again
      * @throws RuntimeException Flyway's own and the pool's, when the database cannot be reached or a migration fails
      */
     public void run() throws SQLException {
-        if (settings.username() == null && !database.isWrapperFor(HikariDataSource.class)) {
-            // Nobody knows how to make others like these: their limits hold for migrations, too.
-            migrateInTurn(database);
+        requirePostgres();
+        var ownPool = PatientConnections.ownPool(database, settings);
+        if (ownPool.isPresent()) {
+            migrateWithProgress(ownPool.get());
         } else {
-            migratePatiently();
+            // Reporting the progress would take a third connection from the application's pool.
+            migrateInTurn(Sessions.of(PatientConnections.borrowed(database, settings)));
         }
         try (var connection = database.getConnection()) {
             ApplicationRole.of(connection).check(settings.byOwnerOnly());
         }
     }
 
-    private void migratePatiently() throws SQLException {
-        try (HikariDataSource patient = patientConnections();
-                var progress = new Progress(patient)) {
+    private void requirePostgres() throws SQLException {
+        try (var connection = database.getConnection()) {
+            String product = connection.getMetaData().getDatabaseProductName();
+            if (!"PostgreSQL".equals(product)) {
+                throw new UnsupportedDatabaseException(product);
+            }
+        }
+    }
+
+    private void migrateWithProgress(HikariDataSource pool) throws SQLException {
+        try (pool;
+                var progress = new Progress(pool)) {
             progress.tell(progressTold, it -> underway = it);
-            migrateInTurn(patient);
+            migrateInTurn(Sessions.of(pool));
         } finally {
             underway = "";
         }
@@ -97,13 +109,6 @@ public final class Migrations {
     /** What has been migrating for a while, here or in an instance that this one waits for, and how far it is; empty if nothing has. */
     public Optional<String> underway() {
         return Optional.of(underway).filter(it -> !it.isEmpty());
-    }
-
-    private HikariDataSource patientConnections() throws SQLException {
-        var pool = database.unwrap(HikariDataSource.class);
-        return settings.username() == null
-                ? PatientConnections.like(pool, pool.getUsername(), pool.getPassword())
-                : PatientConnections.like(pool, settings.username(), settings.password());
     }
 
     private void migrate(DataSource as, Series scripts) {

@@ -1,67 +1,97 @@
 package dev.warren.messaging.migrations;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.messaging.database.Forwarding;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.Optional;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Connections for what may take hours. The service's own are ended after seconds, by the driver or by the server, which may have limits for
- * the role or the database besides.
- */
+/** Decides where the connections of migrations come from. {@link Sessions} lifts their time-outs. */
 final class PatientConnections {
 
-    /** By which they are told from others in {@code pg_stat_activity}. */
-    static final String NAME = "warren-migrations";
-
-    /** One holds the turn, one migrates, one watches how far it is. */
+    /** One holds the turn, one migrates, one reports the progress. */
     private static final int MOST = 3;
-
-    // Only those that this version of the server knows. A client that has vanished is found out within half a minute,
-    // as it may hold the lock
-    // that others wait for.
-    private static final String SETTINGS = """
-            select set_config(name, wanted, false)
-            from pg_settings join (values
-                ('application_name', '%s'),
-                ('statement_timeout', '0'),
-                ('transaction_timeout', '0'),
-                ('lock_timeout', '0'),
-                ('idle_in_transaction_session_timeout', '0'),
-                ('idle_session_timeout', '0'),
-                ('tcp_keepalives_idle', '10'),
-                ('tcp_keepalives_interval', '5'),
-                ('tcp_keepalives_count', '3'),
-                ('tcp_user_timeout', '30000')) as ours (name, wanted) using (name)""".formatted(NAME);
 
     private PatientConnections() {}
 
-    /** To the same database with the same properties, such as TLS, but for the limits; for the caller to close. */
-    static HikariDataSource like(HikariDataSource pool, String username, @Nullable String password) {
-        var patient = new HikariDataSource();
-        patient.setPoolName("migrations");
-        patient.setJdbcUrl(patient(pool));
-        patient.setDataSourceProperties(pool.getDataSourceProperties());
-        patient.setSchema(pool.getSchema());
-        patient.setConnectionInitSql(Stream.of(pool.getConnectionInitSql(), SETTINGS)
-                .filter(Objects::nonNull)
-                .collect(Collectors.joining(";\n")));
-        patient.setUsername(username);
-        patient.setPassword(password);
-        patient.setMaximumPoolSize(MOST);
-        patient.setMinimumIdle(0);
-        patient.setConnectionTimeout(pool.getConnectionTimeout());
-        patient.setInitializationFailTimeout(-1);
-        return patient;
+    /**
+     * Returns a pool for the caller to close: to {@code messaging.migrations.url}, or configured like the application's
+     * pool, TLS included. Returns empty if there is no URL and the application does not use HikariCP.
+     */
+    static Optional<HikariDataSource> ownPool(DataSource database, MigrationsConfiguration settings) {
+        HikariDataSource application = hikariIn(database);
+        String url = settings.url();
+        if (application == null && url == null) {
+            return Optional.empty();
+        }
+        var pool = new HikariDataSource();
+        if (application != null) {
+            pool.setSchema(application.getSchema());
+            pool.setConnectionInitSql(application.getConnectionInitSql());
+            pool.setConnectionTimeout(application.getConnectionTimeout());
+            pool.setUsername(application.getUsername());
+            pool.setPassword(application.getPassword());
+            if (application.getJdbcUrl() != null) {
+                url = url == null ? application.getJdbcUrl() : url;
+                pool.setDataSourceProperties(application.getDataSourceProperties());
+            } else if (url == null) {
+                pool.setDataSource(application.getDataSource());
+                pool.setDataSourceClassName(application.getDataSourceClassName());
+                pool.setDataSourceJNDI(application.getDataSourceJNDI());
+                pool.setDataSourceProperties(application.getDataSourceProperties());
+            }
+        }
+        if (url != null) {
+            pool.setJdbcUrl(forMigrations(url, pool.getDataSourceProperties().containsKey("socketFactory")));
+        }
+        if (settings.username() != null) {
+            pool.setUsername(settings.username());
+            pool.setPassword(settings.password());
+        }
+        pool.setPoolName("migrations");
+        pool.setMaximumPoolSize(MOST);
+        pool.setMinimumIdle(0);
+        pool.setInitializationFailTimeout(-1);
+        return Optional.of(pool);
     }
 
-    /** In a URL the last word counts, and it counts more than the properties. */
-    private static String patient(HikariDataSource pool) {
-        String url = pool.getJdbcUrl();
-        String patient = url + (url.contains("?") ? "&" : "?") + "socketTimeout=0&tcpKeepAlive=true";
-        boolean hasItsOwnSockets =
-                url.contains("socketFactory=") || pool.getDataSourceProperties().containsKey("socketFactory");
-        return hasItsOwnSockets ? patient : patient + "&socketFactory=" + WatchedSockets.class.getName();
+    /** Returns the application's own data source, which logs in as the owner if one is set. */
+    static DataSource borrowed(DataSource database, MigrationsConfiguration settings) {
+        if (settings.username() == null) {
+            return database;
+        }
+        return Forwarding.to(database, DataSource.class, call -> {
+            if (!call.name().equals("getConnection")) {
+                return call.proceed();
+            }
+            try {
+                return database.getConnection(settings.username(), settings.password());
+            } catch (SQLFeatureNotSupportedException | UnsupportedOperationException e) {
+                throw new MigrationsRefused(
+                        "NO_MIGRATIONS_URL: the data source %s cannot log in as messaging.migrations.username, %s: set messaging.migrations.url"
+                                .formatted(database.getClass().getName(), settings.username()));
+            }
+        });
+    }
+
+    private static @Nullable HikariDataSource hikariIn(DataSource database) {
+        try {
+            return database.isWrapperFor(HikariDataSource.class) ? database.unwrap(HikariDataSource.class) : null;
+        } catch (SQLException | UnsupportedOperationException e) {
+            // Some data sources do not implement unwrapping.
+            return null;
+        }
+    }
+
+    /** In a URL the last value of a parameter counts, and it overrides the properties. */
+    private static String forMigrations(String url, boolean hasSocketFactory) {
+        String extended = url + (url.contains("?") ? "&" : "?")
+                + "socketTimeout=0&tcpKeepAlive=true&prepareThreshold=0&ApplicationName=" + Sessions.NAME;
+        return hasSocketFactory || url.contains("socketFactory=")
+                ? extended
+                : extended + "&socketFactory=" + WatchedSockets.class.getName();
     }
 }

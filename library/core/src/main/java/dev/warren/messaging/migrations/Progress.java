@@ -31,7 +31,7 @@ final class Progress implements AutoCloseable {
                     case when phase like '%%tuples%%' then tuples_total else blocks_total end
                 from pg_stat_progress_create_index) as made (pid, phase, done, total) using (pid)
             where application_name = '%s' and state = 'active' and datname = current_database()
-                and query_start < clock_timestamp() - interval '1 second'""".formatted(PatientConnections.NAME);
+                and query_start < clock_timestamp() - interval '1 second'""".formatted(Sessions.NAME);
 
     private static final int LONGEST_LOOK_MILLIS = 10_000;
 

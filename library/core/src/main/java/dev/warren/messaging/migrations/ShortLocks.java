@@ -26,6 +26,7 @@ final class ShortLocks {
         script = context.getMigrationInfo().getScript();
         try (Statement statement = context.getConnection().createStatement()) {
             if (!context.getConnection().getAutoCommit()) {
+                Sessions.liftTimeoutsInTransaction(context.getConnection());
                 statement.execute("set local lock_timeout = '" + LONGEST + "'");
             }
         } catch (SQLException e) {

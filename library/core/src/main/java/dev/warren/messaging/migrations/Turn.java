@@ -1,5 +1,6 @@
 package dev.warren.messaging.migrations;
 
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -9,6 +10,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Of several processes that want to migrate one database, one does. Flyway has a lock for that, too, but how often it tries to get it holds
  * for the whole JVM, and is changed by whatever else uses Flyway there.
+ *
+ * <p>The lock belongs to a transaction that stays open, so that a pooler in transaction mode keeps it in one session.
  */
 final class Turn {
 
@@ -27,12 +30,17 @@ final class Turn {
     static Turn await(DataSource database) throws SQLException {
         var connection = database.getConnection();
         try {
-            while (!isTrue(connection, "select pg_try_advisory_lock(%s)")) {
+            connection.setAutoCommit(false);
+            while (!tryToLock(connection)) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new SQLException("interrupted while another process migrates");
                 }
                 isTrue(connection, "select pg_sleep(0.1) is null");
+                connection.rollback();
             }
+            // The last query keeps its snapshot until another statement replaces it, and "create index concurrently"
+            // waits for every older snapshot. SET takes none.
+            Sql.update(connection, "set local idle_in_transaction_session_timeout = 0");
             return new Turn(connection);
         } catch (SQLException | RuntimeException e) {
             connection.close();
@@ -40,10 +48,16 @@ final class Turn {
         }
     }
 
-    /** The connection may live on in its pool, and the lock with it. */
+    private static boolean tryToLock(Connection transaction) throws SQLException {
+        // A stricter level would keep a snapshot until the end.
+        Sql.update(transaction, "set transaction isolation level read committed");
+        Sessions.liftTimeoutsInTransaction(transaction);
+        return isTrue(transaction, "select pg_try_advisory_xact_lock(%s)");
+    }
+
     void end() {
         try (connection) {
-            isTrue(connection, "select pg_advisory_unlock(%s)");
+            connection.rollback();
         } catch (SQLException e) {
             log.info("the connection that held the turn to migrate was lost, and the turn with it: {}", e.getMessage());
         }

@@ -153,8 +153,10 @@ class FullTableIT {
     void changes_may_take_hours_whatever_the_service_and_the_role_are_allowed(String limit) throws SQLException {
         execute("alter role %s set %s = '20s'".formatted(fresh.owner(), limit));
 
-        try (var patient = PatientConnections.like(ordinary, fresh.owner(), fresh.password());
-                var connection = patient.getConnection();
+        try (var patient = PatientConnections.ownPool(
+                                ordinary, new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false))
+                        .orElseThrow();
+                var connection = Sessions.of(patient).getConnection();
                 var statement = connection.createStatement();
                 var setting = statement.executeQuery("show " + limit)) {
             setting.next();

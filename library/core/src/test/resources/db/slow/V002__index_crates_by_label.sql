@@ -1,0 +1,1 @@
+create index concurrently if not exists crates_by_label on crates (label);
