@@ -1,10 +1,13 @@
 package dev.warren.edge;
 
+import com.zaxxer.hikari.SQLExceptionOverride;
+import dev.warren.messaging.database.Failures;
 import io.micronaut.configuration.jdbc.hikari.DatasourceConfiguration;
 import io.micronaut.context.env.Environment;
 import io.micronaut.context.event.BeanCreatedEvent;
 import io.micronaut.context.event.BeanCreatedEventListener;
 import jakarta.inject.Singleton;
+import java.sql.SQLException;
 
 /**
  * Defaults of a service's database connections; every one gives way to the same key under {@code datasources.<name>}. Not in
@@ -41,12 +44,14 @@ final class DatabaseDefaults implements BeanCreatedEventListener<DatasourceConfi
             // The service starts without its database and is not ready until it is there.
             database.setInitializationFailTimeout(-1);
         }
-        // No statement may hold up the writing thread for good. Migrations have connections of their own, without these
-        // limits.
-        add(
-                database,
-                "options",
-                "-c statement_timeout=30s -c lock_timeout=10s -c idle_in_transaction_session_timeout=30s");
+        if (database.getDataSource() == null && database.getDataSourceClassName() == null) {
+            database.setDataSource(new ServiceConnections(database));
+        } else {
+            add(database, "options", ServiceConnections.STARTUP_OPTIONS);
+        }
+        if (database.getExceptionOverride() == null && database.getExceptionOverrideClassName() == null) {
+            database.setExceptionOverride(new EvictReadOnly());
+        }
         // The detail of a refusal quotes the row, and messages of exceptions end up in logs and dead letters.
         add(database, "logServerErrorDetail", "false");
         add(database, "connectTimeout", "2");
@@ -55,6 +60,14 @@ final class DatabaseDefaults implements BeanCreatedEventListener<DatasourceConfi
         // a statement.
         add(database, "socketTimeout", "35");
         return database;
+    }
+
+    /** After a fail-over, a connection to a server that is now read-only still passes the pool's validation. */
+    private static final class EvictReadOnly implements SQLExceptionOverride {
+        @java.lang.Override
+        public Override adjudicate(SQLException failure) {
+            return Failures.isReadOnly(failure) ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
+        }
     }
 
     private boolean isUnset(DatasourceConfiguration database, String key) {

@@ -64,8 +64,9 @@ class EdgeDefaultsTest {
             assertThat(database.getMaximumPoolSize()).isEqualTo(8);
             assertThat(database.getMinimumIdle()).isEqualTo(2);
             assertThat(database.getConnectionTimeout()).isEqualTo(2_000);
-            assertThat(database.getDataSourceProperties().getProperty("options"))
-                    .contains("statement_timeout=30s", "lock_timeout", "idle_in_transaction_session_timeout");
+            // PgBouncer refuses startup options, so the time-outs are set on each new connection.
+            assertThat(database.getDataSourceProperties()).doesNotContainKey("options");
+            assertThat(database.getDataSource()).isInstanceOf(ServiceConnections.class);
             // An answer that never comes is given up after the server would have given up itself.
             assertThat(database.getDataSourceProperties().getProperty("socketTimeout"))
                     .isEqualTo("35");

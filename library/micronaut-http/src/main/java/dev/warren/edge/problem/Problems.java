@@ -132,8 +132,9 @@ final class Problems {
     /** Tells an outage of the database from a failure of ours. */
     private static final class Outages {
 
-        /** Connection lost; shut down by its operator; no connection left; cannot connect now; statement or lock time-out. */
-        private static final Set<String> STATES = Set.of("57P01", "57P02", "57P03", "53300", "57014", "55P03");
+        /** Connection lost; shut down by its operator; no connection left; cannot connect now; a time-out of the server; read-only after a fail-over. */
+        private static final Set<String> STATES =
+                Set.of("57P01", "57P02", "57P03", "53300", "57014", "55P03", "25P03", "57P05", "25006");
 
         private Outages() {}
 
