@@ -34,13 +34,8 @@ public record Environment(
 
     <T> T transact(Sql.Work<T> work) throws SQLException {
         var result = new ArrayList<T>(1);
-        transactions.run(transaction -> {
-            try {
-                result.add(work.in(transaction));
-            } catch (SQLException | RuntimeException e) {
-                Availability.discardIfReadOnly(transaction, e);
-                throw e;
-            }
+        Availability.run(transactions, transaction -> {
+            result.add(work.in(transaction));
             // The application's transaction manager may not check this.
             TransactionState.requireNotAborted(transaction);
             return result;

@@ -81,7 +81,7 @@ final class Outages {
     }
 
     private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
-        String cause = "the database is unavailable: " + Failures.reason(failure);
+        String cause = Failures.describeOutage(failure);
         if (waiting.isEmpty()) {
             log.warn("Handlers are waiting, because {}", cause);
         }
