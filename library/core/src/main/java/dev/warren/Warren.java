@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class Warren implements AutoCloseable {
 
     private final Messaging messaging;
+    private final CommitWatcher commits;
     private final Publisher publisher;
     private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
@@ -70,10 +71,12 @@ public final class Warren implements AutoCloseable {
         messaging = new Messaging(settings, surroundings);
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
         var configuration = Settings.read(MessagingConfiguration.class, settings);
+        var messages = new EventMessages<>(service.participant(), service.contract(), configuration.encoding());
+        commits = new CommitWatcher(surroundings.database(), relay);
         publisher = new Publisher(
-                new EventMessages<>(service.participant(), service.contract(), configuration.encoding()),
+                messages,
                 service.contract(),
-                surroundings.database(),
+                commits,
                 surroundings.clock(),
                 configuration.outbox().claimAge(),
                 relay,
@@ -86,8 +89,7 @@ public final class Warren implements AutoCloseable {
     }
 
     Handlers serveHandlers(Messaging engine) {
-        var application =
-                new Handlers.Application(definitions, service.consumeInterceptors, publisher::relayIfCommitted);
+        var application = new Handlers.Application(definitions, service.consumeInterceptors, commits::relayIfCommitted);
         return engine.serve(service.participant(), service.contract(), application);
     }
 
@@ -297,7 +299,7 @@ public final class Warren implements AutoCloseable {
             messaging.handlers().get().close();
         }
         repeats.close();
-        publisher.close();
+        commits.close();
         messaging.close();
     }
 }

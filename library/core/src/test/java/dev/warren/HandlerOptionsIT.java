@@ -9,16 +9,22 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.Privacy;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.erasure.Erasures;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -121,6 +127,26 @@ class HandlerOptionsIT {
                         Map.of("user", "7", "x-tenant", "Müller & Söhne")));
         assertThat(messages.getLast().causationId()).isEqualTo(job.id().toString());
         assertThat(messages.getLast().headers()).isEqualTo(Map.of("x-tenant", "Müller & Söhne"));
+    }
+
+    @Test
+    void erasing_a_person_deletes_a_dead_letter_whose_stack_trace_alone_names_them() throws Exception {
+        UUID person = UUID.randomUUID();
+        workshop.start(workshop.service().retries(Job.class, Retries.NONE).on(Job.class, (job, transaction) -> {
+            throw new IllegalStateException("Not sent", new IOException("No mailbox for user " + person));
+        }));
+        workshop.publish(new Job("mail"));
+        DeadLetter letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).doesNotContain(person.toString());
+        assertThat(letter.stackTrace().orElseThrow()).contains(person.toString());
+
+        Sql.transact(workshop.database, it -> {
+            new Erasures(new Privacy(Optional.of("person.erased.v1"), Set.of()))
+                    .erase(it, List.of(person), Instant.now());
+            return person;
+        });
+
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
     @Test

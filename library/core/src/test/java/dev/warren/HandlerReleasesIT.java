@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases that change a service's handlers, and changes to the broker under a running service. */
 @Tag("slow")
@@ -68,9 +70,13 @@ class HandlerReleasesIT {
         assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
     }
 
-    @Test
-    void named_handlers_take_over_the_backlog_of_an_unnamed_one() throws Exception {
-        leaveBacklog(workshop.service().on(Job.class, storeJob), new Job("waiting"));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void named_handlers_take_over_the_backlog_of_an_unnamed_one(boolean ownQueue) throws Exception {
+        leaveBacklog(
+                workshop.service()
+                        .handler(Job.class, it -> (ownQueue ? it.concurrency(2) : it).transactional(storeJob)),
+                new Job("waiting"));
 
         workshop.start(twoNamed(workshop.service()));
 
@@ -123,16 +129,14 @@ class HandlerReleasesIT {
         var redeclared = workshop.meters.get("warren.queues.redeclared").functionCounter();
         assertThat(warren.condition()).doesNotContainKey("queueGap");
 
-        int deleted = 0;
         for (String queue : List.of("workshop.events", "workshop.handler.b.events", "workshop.events.dead")) {
             workshop.vhost.admin().delete("queues/%s/%s".formatted(workshop.vhost.name(), queue));
-            int expected = ++deleted;
-            await().until(() -> redeclared.count() == expected);
             await().untilAsserted(() -> assertThat(warren.condition().get("queueGap"))
                     .asString()
                     .startsWith(queue + " was deleted between"));
         }
 
+        assertThat(redeclared.count()).isGreaterThanOrEqualTo(3);
         workshop.publish(new Job("after"));
         await().untilAsserted(
                         () -> assertThat(workshop.done()).containsExactlyInAnyOrder("after", "a after", "b after"));

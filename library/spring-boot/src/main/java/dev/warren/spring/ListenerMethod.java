@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -23,6 +25,8 @@ import org.springframework.util.ReflectionUtils;
 
 /** A bean method with {@link WarrenListener}, and how it becomes a handler. */
 record ListenerMethod(ConfigurableListableBeanFactory beans, String bean, Method method, WarrenListener options) {
+
+    private static final Logger log = LoggerFactory.getLogger(ListenerMethod.class);
 
     ListenerMethod {
         var parameters = method.getParameterTypes();
@@ -55,6 +59,14 @@ record ListenerMethod(ConfigurableListableBeanFactory beans, String bean, Method
         long unnamed = all.stream()
                 .filter(it -> it.event().equals(event()) && it.options.name().isEmpty())
                 .count();
+        if (options.name().isEmpty() && unnamed > 1) {
+            log.warn(
+                    "{} is one of {} unnamed listeners of its event, so it is named {}. Set @WarrenListener(name = …) on all but"
+                            + " the first that was deployed; otherwise a rolling release may call that one twice for an event",
+                    method,
+                    unnamed,
+                    derivedName());
+        }
         try {
             if (options.name().isEmpty() && unnamed == 1) {
                 service.handler(event(), handler -> configure(handler, transactions));

@@ -1,16 +1,10 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.handlers.Attempt.Result;
 import dev.warren.messaging.handlers.Outages.AbandonedException;
-import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.retry.FailedMessages.Failure;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,15 +36,13 @@ final class Executions {
     private final Invoker invoker;
     private final Outages outages;
     private final Settlement settlement;
-    private final Monitor monitor;
     private final Semaphore oneSuspect = new Semaphore(1, true);
 
-    Executions(Environment environment, Invoker invoker, Outages outages, Settlement settlement, Monitor monitor) {
+    Executions(Environment environment, Invoker invoker, Outages outages, Settlement settlement) {
         this.environment = environment;
         this.invoker = invoker;
         this.outages = outages;
         this.settlement = settlement;
-        this.monitor = monitor;
     }
 
     /** Handles a batch in one transaction. Returns the tasks that were not started, or empty if it was rolled back. */
@@ -83,8 +75,8 @@ final class Executions {
         boolean exclusive = awaitOtherSuspects();
         try {
             var suspects = new Suspects();
-            if (transact(
-                    task,
+            if (outages.transact(
+                    task.delivery(),
                     connections,
                     it -> suspects.mayBeTried(
                             it, task.inboxId(), environment.machine().now()))) {
@@ -92,7 +84,7 @@ final class Executions {
             } else {
                 settlement.fail(task, Failure.CRASH_SUSPECT, null);
             }
-            transact(task, connections, it -> {
+            outages.transact(task.delivery(), connections, it -> {
                 suspects.clear(it, task.inboxId());
                 return true;
             });
@@ -120,7 +112,7 @@ final class Executions {
                 connections.release();
             }
         } else {
-            withoutTransaction(task, connections);
+            new NonTransactionalExecution(environment, invoker, outages, settlement).run(task, connections);
         }
     }
 
@@ -142,7 +134,7 @@ final class Executions {
             revokeClaim(attempt, task);
             boolean free = outage || (lost && !attempt.called);
             if (!free && ++calls >= mostCalls(failure, lost)) {
-                fail(task, failure);
+                settlement.fail(task, failure);
                 return;
             }
             log.debug(
@@ -199,74 +191,5 @@ final class Executions {
             }
         }
         return notStarted;
-    }
-
-    private void withoutTransaction(Task task, ConnectionBudget.Share connections) throws AbandonedException {
-        var turns = new Turns(environment.service(), task.handler().givenName());
-        boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
-        Result result = transact(task, connections, transaction -> {
-            if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
-                return Result.DUPLICATE;
-            }
-            boolean held = hasOrder
-                    && task.handler().ordered()
-                    && turns.hold(
-                            transaction,
-                            task.event().id(),
-                            task.delivery(),
-                            environment.machine().now());
-            return held ? Result.HELD : Result.HANDLED;
-        });
-        if (result == Result.HANDLED) {
-            if (!call(task, connections)) {
-                return;
-            }
-            FailPoint.BEFORE_HANDLERS_COMMIT.reached();
-            var released = transact(task, connections, transaction -> {
-                Instant now = environment.machine().now();
-                new Inbox().insert(transaction, List.of(task.inboxId()), now);
-                return Attempt.release(
-                        turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
-            });
-            FailPoint.AFTER_HANDLERS_COMMIT.reached();
-            settlement.committed(1, List.of(), released);
-        }
-        settlement.finish(task, result);
-    }
-
-    /** Calls a non-transactional handler; returns false if it failed and that is recorded. */
-    private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
-        while (!invoker.isStopping()) {
-            Throwable failure =
-                    invoker.intercepted(task, () -> invoker.call(task, new Invocation(task, null, List.of())));
-            if (failure == null) {
-                return true;
-            }
-            connections.acquire();
-            try {
-                if (!invoker.isAborted()
-                        && (Failures.of(failure) != Failures.OUTAGE || !outages.awaitEnd(task.delivery()))) {
-                    fail(task, failure);
-                    return false;
-                }
-            } finally {
-                connections.release();
-            }
-        }
-        throw new AbandonedException();
-    }
-
-    private void fail(Task task, Throwable failure) throws AbandonedException {
-        settlement.fail(task, failure);
-        monitor.countFailure(task);
-    }
-
-    private <T> T transact(Task task, ConnectionBudget.Share connections, Sql.Work<T> work) throws AbandonedException {
-        connections.acquire();
-        try {
-            return outages.transact(task.delivery(), work);
-        } finally {
-            connections.release();
-        }
     }
 }

@@ -102,18 +102,20 @@ final class HandlerQueues {
     }
 
     /**
-     * An earlier release may have given a default handler its own queue. That queue is not unbound here: during a rolling
+     * An earlier release may have given an unnamed handler its own queue. That queue is not unbound here: during a rolling
      * release the old instances unbind the service's queue, and the type could end up bound to neither.
      */
     private void consumeFormerQueues() throws InterruptedException {
-        var unchecked = new ArrayDeque<>(
-                handlers.values().stream().filter(it -> !it.hasOwnQueue()).toList());
+        var unchecked = new ArrayDeque<>(service.hears().stream()
+                .map(service::handlerQueue)
+                .filter(queue -> !service.queues().containsKey(queue))
+                .toList());
         while (!unchecked.isEmpty()) {
             Connection connection = broker.link().await();
             if (connection == null) {
                 return;
             }
-            String queue = service.handlerQueue(unchecked.element().name());
+            String queue = unchecked.element();
             try {
                 if (Sight.ofQueue(connection, queue).outcome() == Sight.Outcome.THERE) {
                     consumeFormer(queue);

@@ -89,8 +89,9 @@ public final class Handlers implements QueueConsumer {
                 acknowledgements,
                 timer,
                 new MessageMeters(meters, service),
+                monitor,
                 configuration.outbox().claimAge());
-        var executions = new Executions(environment, invoker, outages, settlement, monitor);
+        var executions = new Executions(environment, invoker, outages, settlement);
         var shared = new Workers.Shared(executions, settlement, acknowledgements, queues::isPaused);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);

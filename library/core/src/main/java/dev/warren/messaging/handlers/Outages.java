@@ -46,6 +46,16 @@ final class Outages {
         return retry(delivery, () -> environment.transact(work)).result();
     }
 
+    /** The same for a handler's thread that does not hold one of its connections yet. */
+    <T> T transact(Delivery delivery, ConnectionBudget.Share connections, Sql.Work<T> work) throws AbandonedException {
+        connections.acquire();
+        try {
+            return transact(delivery, work);
+        } finally {
+            connections.release();
+        }
+    }
+
     /** Returns false at once if the database accepts writes; otherwise waits until it does and returns true. */
     boolean awaitEnd(Delivery delivery) throws AbandonedException {
         return retry(delivery, () -> {

@@ -108,7 +108,7 @@ final class Router {
         }
         var handlers = handlers(queue, delivery, event.type(), isReplay);
         var local = handlers.stream()
-                .filter(it -> !queue.equals(service.queue()) || !it.hasOwnQueue())
+                .filter(it -> !it.hasOwnQueue() || it.queue(service).equals(queue))
                 .findFirst();
         var others = handlers.stream()
                 .filter(it -> local.filter(it::equals).isEmpty())
@@ -149,7 +149,7 @@ final class Router {
         return unnamed(type)
                 .filter(it -> isAddressed || (!it.hasOwnQueue() && !isReplay))
                 .map(List::of)
-                .orElse(queue.equals(service.queue()) ? all : List.of());
+                .orElse(all);
     }
 
     private Optional<HandlerDefinition> unnamed(String type) {

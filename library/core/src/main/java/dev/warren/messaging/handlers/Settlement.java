@@ -47,6 +47,7 @@ final class Settlement {
     private final Acknowledgements acknowledgements;
     private final ScheduledExecutorService timer;
     private final MessageMeters meters;
+    private final Monitor monitor;
     private final Duration claimAge;
     private final Semaphore timers = new Semaphore(MOST_TIMERS);
 
@@ -56,7 +57,9 @@ final class Settlement {
             Acknowledgements acknowledgements,
             ScheduledExecutorService timer,
             MessageMeters meters,
+            Monitor monitor,
             Duration claimAge) {
+        this.monitor = monitor;
         this.environment = environment;
         this.outages = outages;
         this.acknowledgements = acknowledgements;
@@ -102,6 +105,7 @@ final class Settlement {
                 || Failures.causes(thrown).stream().anyMatch(ContradictionException.class::isInstance);
         var failure = permanent ? Failure.permanent(reason) : Failure.passing(reason);
         fail(task, failure.retried(task.handler().retries(), thrown), StackTraces.of(thrown));
+        monitor.countFailure(task);
         Tracing.fail(task.span(), thrown.getClass().getSimpleName());
     }
 

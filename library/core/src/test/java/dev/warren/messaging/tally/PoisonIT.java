@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
@@ -140,6 +141,30 @@ class PoisonIT {
         }
         assertThat(world.books.inboxHolds(bad.id())).isFalse();
         world.awaitAccountsInOrder();
+    }
+
+    @Test
+    void a_type_that_a_newer_release_has_bound_is_put_back_without_an_attempt() {
+        String type = "asker.whispered.v1";
+        String queue = TallyService.TALLY.queue();
+        Message newer = Poison.ofType(world.asked(tally, 5), type);
+        world.admin.post(
+                "bindings/%s/e/asker.events/q/%s".formatted(world.surroundings.vhost(), queue),
+                Map.of("routing_key", type));
+        double retried = service.metered("warren.messages.retried");
+
+        // One postponement is left of the minute that it waits for an instance that consumes it.
+        world.publish(new Message(
+                newer.id(),
+                newer.exchange(),
+                type,
+                Headers.with(newer.properties(), "warren-postponed", 14),
+                newer.body()));
+
+        GetResponse parked = awaitParked();
+        assertThat(service.metered("warren.messages.retried") - retried).isEqualTo(1);
+        assertThat(header(parked, "warren-attempts")).isEqualTo("1");
+        assertThat(header(parked, "warren-reason")).contains("does not consume " + type);
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.warren.local.Await;
 import dev.warren.messaging.events.Message;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -15,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-class PublisherTest {
+class CommitWatcherTest {
 
     @Test
     void closing_returns_while_the_database_does_not_answer() {
@@ -25,12 +24,11 @@ class PublisherTest {
                     testEnded.await();
                     throw new SQLException("the test has ended");
                 });
-        var publisher =
-                new Publisher(null, null, unresponsive, Clock.systemUTC(), Duration.ZERO, messages -> {}, List.of());
-        publisher.relayIfCommitted(
+        var watcher = new CommitWatcher(unresponsive, messages -> {});
+        watcher.relayIfCommitted(
                 List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
         try {
-            assertTimeoutPreemptively(Await.LIMIT, () -> publisher.close(Duration.ofMillis(10)));
+            assertTimeoutPreemptively(Await.LIMIT, () -> watcher.close(Duration.ofMillis(10)));
         } finally {
             testEnded.countDown();
         }

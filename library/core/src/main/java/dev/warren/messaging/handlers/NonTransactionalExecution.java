@@ -1,0 +1,70 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.handlers.Attempt.Result;
+import dev.warren.messaging.handlers.Outages.AbandonedException;
+import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.Turns;
+import java.time.Instant;
+import java.util.List;
+
+/** Calls a handler between two short transactions: one that checks the inbox, and one that records the message there. */
+record NonTransactionalExecution(Environment environment, Invoker invoker, Outages outages, Settlement settlement) {
+
+    void run(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        var turns = new Turns(environment.service(), task.handler().givenName());
+        boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+        Result result = outages.transact(task.delivery(), connections, transaction -> {
+            if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
+                return Result.DUPLICATE;
+            }
+            boolean held = hasOrder
+                    && task.handler().ordered()
+                    && turns.hold(
+                            transaction,
+                            task.event().id(),
+                            task.delivery(),
+                            environment.machine().now());
+            return held ? Result.HELD : Result.HANDLED;
+        });
+        if (result == Result.HANDLED) {
+            if (!call(task, connections)) {
+                return;
+            }
+            FailPoint.BEFORE_HANDLERS_COMMIT.reached();
+            var released = outages.transact(task.delivery(), connections, transaction -> {
+                Instant now = environment.machine().now();
+                new Inbox().insert(transaction, List.of(task.inboxId()), now);
+                return Attempt.release(
+                        turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
+            });
+            FailPoint.AFTER_HANDLERS_COMMIT.reached();
+            settlement.committed(1, List.of(), released);
+        }
+        settlement.finish(task, result);
+    }
+
+    /** Calls a non-transactional handler; returns false if it failed and that is recorded. */
+    private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        while (!invoker.isStopping()) {
+            Throwable failure =
+                    invoker.intercepted(task, () -> invoker.call(task, new Invocation(task, null, List.of())));
+            if (failure == null) {
+                return true;
+            }
+            connections.acquire();
+            try {
+                if (!invoker.isAborted()
+                        && (Failures.of(failure) != Failures.OUTAGE || !outages.awaitEnd(task.delivery()))) {
+                    settlement.fail(task, failure);
+                    return false;
+                }
+            } finally {
+                connections.release();
+            }
+        }
+        throw new AbandonedException();
+    }
+}
