@@ -8,36 +8,20 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.local.Await;
-import dev.warren.local.DatabaseRole;
-import dev.warren.local.Folders;
-import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
-import dev.warren.local.LocalPostgres;
-import dev.warren.local.Ports;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.RabbitNode;
-import dev.warren.local.Secrets;
 import dev.warren.system.bench.Measured.Latency;
 import dev.warren.system.launcher.Home;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -55,25 +39,13 @@ final class Contest implements AutoCloseable {
 
     private static final int AS_MANY_AS_IT_CAN = 0;
 
-    private final Home home;
-    private final LocalPostgres postgres;
-    private final RabbitNode broker;
+    private final ContestServers servers;
     private final List<Runner> runners = new ArrayList<>();
 
     /** Blocks until all are ready. */
     Contest(Home home, List<String> names) throws IOException, SQLException {
-        this.home = home;
-        Path folder = home.local().resolve("contest");
-        LocalPostgres.in(folder.resolve("postgres"), home.programs()).stop();
-        RabbitNode.attach(folder.resolve("broker")).ifPresent(RabbitNode::kill);
-        Folders.delete(folder);
-        postgres = LocalPostgres.in(folder.resolve("postgres"), home.programs());
-        broker = RabbitNode.in(folder.resolve("broker"), "/");
-        // Both outlive this JVM, also when somebody interrupts it.
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "contest-at-exit"));
+        servers = new ContestServers(home);
         try {
-            startDatabase();
-            broker.start(RabbitInstallation.findOrInstall(line -> {}));
             for (String name : names) {
                 runners.add(new Runner(name));
             }
@@ -81,18 +53,6 @@ final class Contest implements AutoCloseable {
             close();
             throw e;
         }
-    }
-
-    /** It keeps the time of each commit. */
-    private void startDatabase() throws SQLException {
-        int port = Ports.anyFree();
-        postgres.start(port);
-        try (var connection = postgres.connectAsSuperuser("postgres");
-                var statement = connection.createStatement()) {
-            statement.execute("alter system set track_commit_timestamp = on");
-        }
-        postgres.stop();
-        postgres.start(port);
     }
 
     /**
@@ -128,119 +88,66 @@ final class Contest implements AutoCloseable {
 
     @Override
     public void close() {
-        runners.forEach(Runner::close);
-        broker.stop();
-        postgres.stop();
+        runners.forEach(runner -> runner.hearing.abort());
+        servers.close();
     }
 
     /** A contestant, and who hears what it says. */
-    private final class Runner implements AutoCloseable {
+    private final class Runner {
 
         private final String name;
         private final Connection hearing;
         private final List<ObjectNode> figures = new ArrayList<>();
         private final Map<UUID, Instant> heard = new ConcurrentHashMap<>();
-        private final Process process;
-        private final PrintStream asked;
-        private final BufferedReader answers;
+        private final ContestantProcess process;
 
         Runner(String name) throws IOException, SQLException {
             this.name = name;
-            var role = new DatabaseRole(name, Secrets.newPassword());
-            postgres.createDatabase(name, role, new DatabaseRole(name + "-reader", Secrets.newPassword()));
-            try (var connection = postgres.connectAsSuperuser(name);
-                    var statement = connection.createStatement()) {
-                statement.execute("create table orders (id uuid primary key)");
-                statement.execute("grant all on orders to public");
-            }
-            broker.admin().createVhost(name);
+            var owner = servers.createDatabase(name, "orders", "id uuid primary key");
+            servers.brokerAdmin().createVhost(name);
             hearing = hear();
-            process = start(role);
-            asked = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-            answers = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-            answer();
+            process = servers.start(
+                    name,
+                    List.of("-jar", servers.jar(name.startsWith("warren-") ? "warren" : name)),
+                    Map.of(
+                            "CONTEST_DATABASE",
+                                    ContestServers.jdbcUrl(
+                                            owner, servers.postgres().port()),
+                            "CONTEST_BROKER", servers.brokerUri(name),
+                            "CONTEST_NAME", name));
+            process.awaitAnswer();
         }
 
         private Connection hear() throws IOException {
-            try {
-                var connection = broker.admin()
-                        .connections("127.0.0.1", broker.amqpPort(), name)
-                        .newConnection();
-                var channel = connection.createChannel();
-                channel.exchangeDeclare(EXCHANGE, "topic", true);
-                channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
-                channel.queueBind(QUEUE, EXCHANGE, "#");
-                channel.basicConsume(QUEUE, true, new DefaultConsumer(channel) {
-                    @Override
-                    public void handleDelivery(
-                            String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body)
-                            throws IOException {
-                        var at = Instant.now();
-                        heard.putIfAbsent(
-                                UUID.fromString(
-                                        JSON.readTree(body).path("order").asText()),
-                                at);
-                    }
-                });
-                return connection;
-            } catch (TimeoutException e) {
-                throw new IOException(e);
-            }
-        }
-
-        private Process start(DatabaseRole role) throws IOException {
-            var admin = broker.admin();
-            var builder = new ProcessBuilder(
-                            Jvm.JAVA,
-                            "-Xmx512m",
-                            "--enable-native-access=ALL-UNNAMED",
-                            "-jar",
-                            home.project()
-                                    .resolve("tools/contest/%s/target/contestant.jar"
-                                            .formatted(name.startsWith("warren-") ? "warren" : name))
-                                    .toString())
-                    .redirectError(home.local()
-                            .resolve("contest")
-                            .resolve(name + ".log")
-                            .toFile());
-            builder.environment()
-                    .put(
-                            "CONTEST_DATABASE",
-                            postgres.jdbcUrl(name) + "?user=%s&password=%s".formatted(role.name(), role.password()));
-            builder.environment()
-                    .put(
-                            "CONTEST_BROKER",
-                            "amqp://%s:%s@127.0.0.1:%s/%s"
-                                    .formatted(
-                                            RabbitAdmin.encoded(admin.user()),
-                                            RabbitAdmin.encoded(admin.password()),
-                                            broker.amqpPort(),
-                                            name));
-            builder.environment().put("CONTEST_NAME", name);
-            return builder.start();
-        }
-
-        private String answer() throws IOException {
-            String answer = answers.readLine();
-            if (answer == null) {
-                throw new LocalException(
-                        "CONTESTANT_FAILED", "%s has ended; .warren/contest/%s.log tells why".formatted(name, name));
-            }
-            return answer;
+            var connection = servers.connectToBroker(name);
+            var channel = connection.createChannel();
+            channel.exchangeDeclare(EXCHANGE, "topic", true);
+            channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
+            channel.queueBind(QUEUE, EXCHANGE, "#");
+            channel.basicConsume(QUEUE, true, new DefaultConsumer(channel) {
+                @Override
+                public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body)
+                        throws IOException {
+                    var at = Instant.now();
+                    heard.putIfAbsent(
+                            UUID.fromString(JSON.readTree(body).path("order").asText()), at);
+                }
+            });
+            return connection;
         }
 
         /** Blocks until everything that was said was also heard. */
         ObjectNode measure(int perSecond, int seconds) throws IOException, SQLException {
             heard.clear();
-            try (var connection = postgres.connectAsSuperuser(name);
+            try (var connection = servers.postgres().connectAsSuperuser(name);
                     var statement = connection.createStatement()) {
                 statement.execute("truncate orders");
             }
-            var before = cpu();
-            asked.println(perSecond + " " + seconds);
-            int placed = Integer.parseInt(answer());
+            var before = servers.cpu(process);
+            process.send(perSecond + " " + seconds);
+            int placed = Integer.parseInt(process.awaitAnswer());
             Await.until(LONGEST_DELIVERY, () -> heard.size() >= placed);
-            var used = cpu().perOrderSince(before, placed);
+            var used = servers.cpu(process).perOrderSince(before, placed);
             var committed = committed();
             if (!heard.keySet().equals(committed.keySet())) {
                 throw new LocalException(
@@ -262,18 +169,10 @@ final class Contest implements AutoCloseable {
             return figures;
         }
 
-        private CpuTime cpu() {
-            var pids = new LinkedHashMap<String, Long>();
-            pids.put("JVM", process.pid());
-            pids.put("database", postgres.process().orElseThrow().pid());
-            pids.put("broker", broker.process().orElseThrow().pid());
-            return CpuTime.of(pids);
-        }
-
         /** When each order was, by the clock of the database, which is that of the machine. */
         private Map<UUID, Instant> committed() throws SQLException {
             var committed = new HashMap<UUID, Instant>();
-            try (var connection = postgres.connectAsSuperuser(name);
+            try (var connection = servers.postgres().connectAsSuperuser(name);
                     var statement = connection.createStatement();
                     var rows = statement.executeQuery("select id, pg_xact_commit_timestamp(xmin) from orders")) {
                 while (rows.next()) {
@@ -283,16 +182,6 @@ final class Contest implements AutoCloseable {
                 }
             }
             return committed;
-        }
-
-        /** At the end of what it is asked, it ends. */
-        @Override
-        public void close() {
-            asked.close();
-            if (!Await.until(Duration.ofSeconds(20), () -> !process.isAlive())) {
-                process.destroyForcibly();
-            }
-            hearing.abort();
         }
     }
 }
