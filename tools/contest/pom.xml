@@ -11,13 +11,15 @@
     <artifactId>contest</artifactId>
     <packaging>pom</packaging>
     <name>Warren: contest</name>
-    <description>Ways to store something and to say it, each a process that ./warren contest runs and measures. Built only by that command.</description>
+    <description>Ways to publish and to consume events, each a process that ./warren contest runs and measures. Built only by that command.</description>
 
     <modules>
         <module>by-hand</module>
         <module>warren</module>
         <module>spring-modulith</module>
         <module>transaction-outbox</module>
+        <module>spring-amqp</module>
+        <module>warren-spring-boot</module>
     </modules>
 
     <build>

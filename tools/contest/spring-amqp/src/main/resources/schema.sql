@@ -1,0 +1,4 @@
+create table if not exists inbox (
+    message_id uuid primary key,
+    handled_at timestamptz not null default now()
+);
