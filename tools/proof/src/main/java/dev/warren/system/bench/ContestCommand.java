@@ -1,6 +1,7 @@
 package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.local.LocalException;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;
 import java.io.IOException;
@@ -16,8 +17,22 @@ import picocli.CommandLine.Option;
         name = "contest",
         description = "Measure the engine as a library, beside the least code by hand and other libraries.",
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:measured, and no event was lost", "1:an event was lost, or not measured"})
+        exitCodeList = {"0:measured, and no event was lost", "1:an event was lost or stored twice, or not measured"})
 public final class ContestCommand extends WritingCommand {
+
+    private static final List<String> PUBLISHING_OPTIONS =
+            List.of("--contestants", "--warm-up", "--rates", "--seconds");
+
+    @Option(
+            names = "--consuming",
+            description = "Measure consuming instead of publishing, beside a Spring AMQP listener with an inbox table."
+                    + " Combines with --rounds, --short and --json.")
+    private boolean consuming;
+
+    @Option(
+            names = "--short",
+            description = "With --consuming: fewer messages, little warm-up and one round, to check that it works.")
+    private boolean shortRun;
 
     @Option(
             names = "--contestants",
@@ -59,23 +74,60 @@ public final class ContestCommand extends WritingCommand {
     @Override
     public Integer call() throws IOException, SQLException {
         atLeast(1, "--rounds", rounds);
+        if (consuming) {
+            measureConsuming();
+        } else {
+            measurePublishing();
+        }
+        return 0;
+    }
+
+    private void measureConsuming() throws IOException, SQLException {
+        for (String option : PUBLISHING_OPTIONS) {
+            if (isGiven(option)) {
+                throw new LocalException(
+                        "BAD_OPTION", "%s applies only to publishing; remove it or --consuming".formatted(option));
+            }
+        }
+        JsonNode figures;
+        try (var servers = new ContestServers(Home.here())) {
+            figures = new ConsumingContest(servers, shortRun, this::progress)
+                    .run(shortRun && !isGiven("--rounds") ? 1 : rounds);
+        }
+        ConsumingTable.lines(figures).forEach(out()::println);
+        if (json) {
+            out().println(figures);
+        }
+    }
+
+    private void measurePublishing() throws IOException, SQLException {
+        if (shortRun) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    "--short needs --consuming; shorten publishing with --rounds, --warm-up and --seconds");
+        }
         atLeast(1, "--warm-up", warmUp);
         atLeast(1, "--seconds", seconds);
         rates.forEach(rate -> atLeast(1, "--rates", rate));
         PrintWriter out = out();
         JsonNode figures;
         try (var contest = new Contest(Home.here(), contestants)) {
-            figures = contest.run(rounds, warmUp, rates, seconds, line -> {
-                err().println(line);
-                err().flush();
-            });
+            figures = contest.run(rounds, warmUp, rates, seconds, this::progress);
         }
         out.println("CPU-ms an event, and milliseconds from commit to delivery (half of them, 99 of 100)");
         figures.properties().forEach(it -> out.println(row(it.getKey(), it.getValue())));
         if (json) {
             out.println(figures);
         }
-        return 0;
+    }
+
+    private boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void progress(String line) {
+        err().println(line);
+        err().flush();
     }
 
     private static String row(String contestant, JsonNode figures) {

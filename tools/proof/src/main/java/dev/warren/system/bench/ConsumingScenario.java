@@ -1,0 +1,41 @@
+package dev.warren.system.bench;
+
+/** A row of the consuming contest. Warren's starter has a listener for each combination of concurrency and batch size. */
+enum ConsumingScenario {
+    ONE_THREAD("one insert", 1, 3_000),
+    FOUR_THREADS("one insert", 4, 6_000),
+    BATCHING("one insert, Warren batching", 4, 10_000),
+    DISTANT_DATABASE("one insert, database 1 ms away", 4, 3_000),
+    SLOW_HANDLER("waits 20 ms, one insert", 32, 9_600);
+
+    /** More than Spring's prefetch of 250, or the consumers that start first would leave the last ones idle. */
+    private static final int MINIMUM_PER_THREAD = 300;
+
+    final String title;
+    final int concurrency;
+    private final int messages;
+
+    ConsumingScenario(String title, int concurrency, int messages) {
+        this.title = title;
+        this.concurrency = concurrency;
+        this.messages = messages;
+    }
+
+    int messages(boolean shortRun) {
+        return Math.max(MINIMUM_PER_THREAD * concurrency, shortRun ? messages / 5 : messages);
+    }
+
+    /** Warren leaves a fifth of the pool to the application, so 32 handlers need more than 32 connections. */
+    int poolSize() {
+        return this == SLOW_HANDLER ? 44 : 10;
+    }
+
+    /** Applies to Warren only. */
+    int batchSize() {
+        return this == BATCHING ? 100 : 1;
+    }
+
+    int waitMillis() {
+        return this == SLOW_HANDLER ? 20 : 0;
+    }
+}
