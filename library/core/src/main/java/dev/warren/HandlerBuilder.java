@@ -29,6 +29,14 @@ public final class HandlerBuilder<E> {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
 
+    /** Handles an event in a transaction. Unlike a {@link Warren.Handler}, it may throw any checked exception. */
+    @FunctionalInterface
+    public interface Transactional<E> {
+
+        /** Whatever it throws rolls the transaction back and counts as a failed attempt. */
+        void handle(E event, Warren.Transaction transaction) throws Exception;
+    }
+
     /** Handles an event outside any transaction. */
     @FunctionalInterface
     public interface NonTransactional<E> {
@@ -39,7 +47,7 @@ public final class HandlerBuilder<E> {
 
     private final @Nullable String name;
     private final Class<E> event;
-    private Warren.@Nullable Handler<? super E> transactional;
+    private @Nullable Transactional<? super E> transactional;
     private @Nullable NonTransactional<? super E> nonTransactional;
     private int concurrency;
     private int batchSize = 1;
@@ -58,7 +66,7 @@ public final class HandlerBuilder<E> {
     }
 
     /** Handles each event once: the handler's changes, the events it publishes and the inbox row commit together. */
-    public HandlerBuilder<E> transactional(Warren.Handler<? super E> handler) {
+    public HandlerBuilder<E> transactional(Transactional<? super E> handler) {
         transactional = Objects.requireNonNull(handler, "handler");
         return this;
     }

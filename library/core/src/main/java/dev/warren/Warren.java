@@ -117,12 +117,13 @@ public final class Warren implements AutoCloseable {
 
     /** What becomes of an event; may store, ask and publish, and what it throws has the event tried again later, alone. */
     @FunctionalInterface
-    public interface Handler<E> {
+    public interface Handler<E> extends HandlerBuilder.Transactional<E> {
 
         /**
          * Called once for each event, in a transaction of its own unless the handler {@linkplain HandlerBuilder#batch batches}. Whatever it throws
          * rolls that back and counts as a failed attempt. A {@link dev.warren.messaging.ContradictionException} makes a dead letter at once.
          */
+        @Override
         void handle(E event, Transaction transaction) throws SQLException;
     }
 

@@ -22,9 +22,9 @@ public interface QueueConsumer {
 
     /** Why one of its additional queues is not consumed, or null. */
     @Nullable
-    String listenerTrouble();
+    String consumerProblem();
 
     /** Why it is waiting for the database, or null. */
     @Nullable
-    String databaseTrouble();
+    String databaseProblem();
 }

@@ -190,7 +190,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         String deciding = preparing != null ? preparing : loop.intake.trouble();
         return deciding != null
                 ? deciding
-                : handlers.map(QueueConsumer::databaseTrouble).orElse(null);
+                : handlers.map(QueueConsumer::databaseProblem).orElse(null);
     }
 
     /** Whether tables are being made or changed, which may take hours. */
@@ -209,7 +209,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         String listening = late != null ? late : listener.trouble();
         String connecting = consuming.trouble();
         String own = connecting != null ? connecting : listening;
-        return own != null ? own : handlers.map(QueueConsumer::listenerTrouble).orElse(null);
+        return own != null ? own : handlers.map(QueueConsumer::consumerProblem).orElse(null);
     }
 
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */

@@ -155,7 +155,7 @@ final class HandlerQueues {
     }
 
     @Nullable
-    String trouble() {
+    String problem() {
         if (!consuming) {
             return "not consuming yet";
         }

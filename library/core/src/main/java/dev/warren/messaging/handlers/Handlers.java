@@ -185,12 +185,12 @@ public final class Handlers implements QueueConsumer {
     }
 
     @Override
-    public @Nullable String listenerTrouble() {
-        return queues.trouble();
+    public @Nullable String consumerProblem() {
+        return queues.problem();
     }
 
     @Override
-    public @Nullable String databaseTrouble() {
+    public @Nullable String databaseProblem() {
         return outages.cause();
     }
 
