@@ -15,6 +15,7 @@ class RefusalsTest {
     @CsvSource(delimiter = '|', textBlock = """
                     bench --running                                                    | NOT_RUNNING: not running: broker, database,
                     bench --running --perf-test-seconds 2                              | BAD_OPTION: --perf-test-seconds must be 3 or more but was 2
+                    chaos --handlers --orders 50                                       | BAD_OPTION: --handlers takes only --seed but got --orders
                     check                                                              | NOT_RUNNING: not running: broker, database,
                     topology --write /no/such/folder/file                              | FAILED: no such file: /no/such/folder/file
             listener list                                                      | NOT_RUNNING: not running: broker.

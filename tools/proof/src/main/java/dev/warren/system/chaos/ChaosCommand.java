@@ -1,6 +1,8 @@
 package dev.warren.system.chaos;
 
+import dev.warren.local.LocalException;
 import dev.warren.system.chaos.Schedule.Plan;
+import dev.warren.system.chaos.handlers.HandlerChaos;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.launcher.Home;
@@ -10,6 +12,7 @@ import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -52,8 +55,18 @@ public final class ChaosCommand extends WritingCommand {
     @Option(names = "--stripe", description = "With Stripe's client and stand-in in place of the simulated provider.")
     private boolean stripe;
 
+    @Option(
+            names = "--handlers",
+            description = "Instead of orders, run two instances of a service whose handlers misbehave, behind PgBouncer"
+                    + " and through a database fail-over. Takes only --seed.")
+    private boolean handlers;
+
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, SQLException, InterruptedException {
+        if (handlers) {
+            requireNoOptionsForOrders();
+            return HandlerChaos.run(seed(seed), Home.here(), out()) ? 0 : 1;
+        }
         Plan plan = plan();
         var guests = Guests.in(with);
         Home home = Home.here();
@@ -79,6 +92,16 @@ public final class ChaosCommand extends WritingCommand {
         out.println("report: " + home.project().relativize(folder.report()));
         out.println(outcome);
         return outcome.violations().isEmpty() ? 0 : 1;
+    }
+
+    private void requireNoOptionsForOrders() {
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!List.of("--handlers", "--seed").contains(option.longestName())) {
+                throw new LocalException(
+                        "BAD_OPTION",
+                        "--handlers takes only --seed but got %s; remove that option".formatted(option.longestName()));
+            }
+        }
     }
 
     private Rig rig(Site site) {

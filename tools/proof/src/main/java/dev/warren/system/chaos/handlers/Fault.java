@@ -1,0 +1,84 @@
+package dev.warren.system.chaos.handlers;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * One step of the schedule.
+ *
+ * @param instance 0 or 1; matters only for a fault that ends a process
+ * @param hits how often a fail point is reached until it halts the process
+ * @param pause undisturbed work before a fault that is not a halt
+ */
+record Fault(Kind kind, int instance, int hits, Duration pause) {
+
+    /** The halts are named as their fail points. */
+    enum Kind {
+        KILL,
+        STOP,
+        BEFORE_HANDLERS_COMMIT,
+        AFTER_HANDLERS_COMMIT,
+        AFTER_PUBLISH,
+        AFTER_CONFIRM,
+        CLOSE_CONNECTIONS,
+        DUPLICATES,
+        FAIL_OVER
+    }
+
+    private static final List<Kind> HALTS =
+            List.of(Kind.BEFORE_HANDLERS_COMMIT, Kind.AFTER_HANDLERS_COMMIT, Kind.AFTER_PUBLISH, Kind.AFTER_CONFIRM);
+
+    /**
+     * Returns one fail-over, and every other kind once for each round. A fail point is set when a process starts, so a
+     * halt always follows another fault that ends the same instance.
+     */
+    static List<Fault> schedule(long seed, int rounds) {
+        var random = new Random(seed);
+        var groups = new ArrayList<List<Kind>>();
+        for (int round = 0; round < rounds; round++) {
+            var halts = new ArrayList<>(HALTS);
+            Collections.shuffle(halts, random);
+            groups.add(List.of(Kind.KILL, halts.get(0), halts.get(1)));
+            groups.add(List.of(Kind.STOP, halts.get(2), halts.get(3)));
+            groups.add(List.of(Kind.CLOSE_CONNECTIONS));
+            groups.add(List.of(Kind.DUPLICATES));
+        }
+        groups.add(List.of(Kind.FAIL_OVER));
+        Collections.shuffle(groups, random);
+        var faults = new ArrayList<Fault>();
+        for (List<Kind> group : groups) {
+            int instance = random.nextInt(2);
+            for (Kind kind : group) {
+                faults.add(
+                        new Fault(kind, instance, random.nextInt(3, 25), Duration.ofMillis(random.nextInt(500, 1500))));
+            }
+        }
+        return List.copyOf(faults);
+    }
+
+    boolean isHalt() {
+        return HALTS.contains(kind);
+    }
+
+    boolean endsInstance() {
+        return kind == Kind.KILL || kind == Kind.STOP || isHalt();
+    }
+
+    /** Returns the value of {@code warren.fail-point} that causes this fault, or an empty string if it is no halt. */
+    String failPoint() {
+        return isHalt() ? kind + ":" + hits : "";
+    }
+
+    @Override
+    public String toString() {
+        return switch (kind) {
+            case KILL, STOP -> kind + " instance " + instance;
+            case BEFORE_HANDLERS_COMMIT, AFTER_HANDLERS_COMMIT, AFTER_PUBLISH, AFTER_CONFIRM ->
+                "HALT instance " + instance + " at " + failPoint();
+            case CLOSE_CONNECTIONS, DUPLICATES, FAIL_OVER -> kind.name();
+        };
+    }
+}

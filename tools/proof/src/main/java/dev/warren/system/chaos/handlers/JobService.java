@@ -1,0 +1,107 @@
+package dev.warren.system.chaos.handlers;
+
+import static dev.warren.system.chaos.handlers.HandlerKind.BATCHED;
+import static dev.warren.system.chaos.handlers.HandlerKind.CONCURRENT;
+import static dev.warren.system.chaos.handlers.HandlerKind.DEFAULT;
+import static dev.warren.system.chaos.handlers.HandlerKind.NON_TRANSACTIONAL;
+import static dev.warren.system.chaos.handlers.HandlerKind.ORDERED;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.Warren;
+import dev.warren.WarrenBuilder;
+import dev.warren.local.Await;
+import dev.warren.messaging.Retries;
+import dev.warren.system.chaos.handlers.JobEvents.FollowedUp;
+import dev.warren.system.chaos.handlers.JobEvents.Sequenced;
+import dev.warren.system.chaos.handlers.JobEvents.Submitted;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** The process under test. Its arguments are the seed, the run's folder, and a file to create once it consumes. */
+final class JobService {
+
+    static final String NAME = "jobs";
+
+    /** Environment variables, because the addresses contain passwords. */
+    static final String DATABASE_URL = "JOBS_DATABASE_URL";
+
+    static final String BROKER_URI = "JOBS_BROKER_URI";
+
+    private static final Retries RETRIES = Retries.times(Script.ATTEMPTS - 1, Duration.ofMillis(100));
+    private static final int THREADS = 4;
+
+    private JobService() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path folder = Path.of(arguments[1]);
+        var pool = new HikariDataSource();
+        pool.setJdbcUrl(variable(DATABASE_URL));
+        Warren warren = service(new ScriptedHandlers(new Script(Long.parseLong(arguments[0])), CallLog.in(folder)))
+                .database(pool)
+                .broker(variable(BROKER_URI))
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(warren)));
+        warren.awaitBroker(Await.LIMIT);
+        var unused = Executors.newSingleThreadScheduledExecutor()
+                .scheduleWithFixedDelay(
+                        new Workload(warren, pool, folder), 0, Workload.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        Files.createFile(Path.of(arguments[2]));
+        // Standard input ends when the parent dies, so a killed run leaves no instance behind.
+        System.in.transferTo(OutputStream.nullOutputStream());
+        System.exit(0);
+    }
+
+    private static WarrenBuilder service(ScriptedHandlers handlers) {
+        return Warren.service(NAME)
+                .publishes(Submitted.class, Sequenced.class, FollowedUp.class)
+                .set("messaging.handlers.timeout", ScriptedHandlers.TIMEOUT)
+                .retries(Submitted.class, RETRIES)
+                .retries(Sequenced.class, RETRIES)
+                .on(FollowedUp.class, handlers::handleFollowUp)
+                .on(Submitted.class, submitted(handlers, DEFAULT))
+                .handler(
+                        CONCURRENT.name(),
+                        Submitted.class,
+                        it -> it.concurrency(THREADS).transactional(submitted(handlers, CONCURRENT)))
+                .handler(
+                        BATCHED.name(),
+                        Submitted.class,
+                        it -> it.concurrency(1)
+                                .batch(16, Duration.ofMillis(100))
+                                .transactional(submitted(handlers, BATCHED)))
+                .handler(
+                        NON_TRANSACTIONAL.name(),
+                        Submitted.class,
+                        it -> it.concurrency(THREADS)
+                                .nonTransactional((event, message) -> handlers.handleWithoutTransaction(
+                                        new Job(event.message(), NON_TRANSACTIONAL), message)))
+                .handler(
+                        ORDERED.name(),
+                        Sequenced.class,
+                        it -> it.concurrency(THREADS)
+                                .transactional((event, transaction) ->
+                                        handlers.handle(new Job(event.message(), ORDERED), transaction)));
+    }
+
+    private static Warren.Handler<Submitted> submitted(ScriptedHandlers handlers, HandlerKind kind) {
+        return (event, transaction) -> handlers.handle(new Job(event.message(), kind), transaction);
+    }
+
+    private static String variable(String name) {
+        return Objects.requireNonNull(System.getenv(name), name + " is not set; run ./warren chaos --handlers");
+    }
+
+    private static void close(Warren warren) {
+        try {
+            warren.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
