@@ -1,0 +1,38 @@
+package dev.warren.system.chaos.handlers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FaultTest {
+
+    @Test
+    void the_seed_decides_the_schedule() {
+        assertThat(Fault.schedule(1, 2)).isEqualTo(Fault.schedule(1, 2)).isNotEqualTo(Fault.schedule(2, 2));
+    }
+
+    @Test
+    void every_schedule_has_all_kinds_and_one_fail_over() {
+        for (long seed = 0; seed < 100; seed++) {
+            assertThat(Fault.schedule(seed, 2))
+                    .map(Fault::kind)
+                    .contains(Fault.Kind.values())
+                    .containsOnlyOnce(Fault.Kind.FAIL_OVER);
+        }
+    }
+
+    @Test
+    void a_halt_follows_a_restart_of_its_instance() {
+        for (long seed = 0; seed < 100; seed++) {
+            List<Fault> faults = Fault.schedule(seed, 2);
+            for (int i = 0; i < faults.size(); i++) {
+                if (faults.get(i).isHalt()) {
+                    assertThat(faults.get(i - 1).endsInstance()).isTrue();
+                    assertThat(faults.get(i - 1).instance())
+                            .isEqualTo(faults.get(i).instance());
+                }
+            }
+        }
+    }
+}

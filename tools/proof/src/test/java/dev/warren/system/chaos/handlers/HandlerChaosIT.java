@@ -1,0 +1,45 @@
+package dev.warren.system.chaos.handlers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.local.Folders;
+import dev.warren.local.PrivateFile;
+import dev.warren.local.TestBroker;
+import dev.warren.local.TestDatabase;
+import dev.warren.local.TestTool;
+import dev.warren.system.rig.BesideTheSharedRig;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The short form of {@code ./warren chaos --handlers}: each fault once. */
+@BesideTheSharedRig
+@Tag("slow")
+class HandlerChaosIT {
+
+    private static final long SEED = 7;
+
+    @Test
+    void misbehaving_handlers_lose_and_repeat_nothing_through_crashes_and_a_fail_over() throws Exception {
+        TestTool.PGBOUNCER.orLeaveOut();
+        Path folder = Path.of("target", "handler-chaos").toAbsolutePath();
+        Databases.killAbandoned(folder, TestDatabase.programs());
+        Folders.delete(folder);
+        PrivateFile.createFolders(folder);
+
+        try (var test = TestBroker.freshVhost();
+                var run = new HandlerRun(
+                        SEED,
+                        folder,
+                        TestDatabase.programs(),
+                        new Vhost(test.host(), test.port(), test.name(), test.admin()))) {
+            Outcome outcome = run.run(1, System.out::println);
+            outcome.report().forEach(System.out::println);
+
+            assertThat(outcome.violations()).as("see the logs in %s", folder).isEmpty();
+            assertThat(outcome.faultCounts()).containsOnlyKeys(Fault.Kind.values());
+            assertThat(outcome.behaviorCounts()).containsOnlyKeys(Behavior.values());
+            assertThat(outcome.evidence().deadLetters()).isNotEmpty();
+        }
+    }
+}
