@@ -31,6 +31,11 @@ final class Turn {
         all = new CountDownLatch(messages);
     }
 
+    /** Whether the handler inserts a row. Otherwise it only calls another system. */
+    boolean inserts() {
+        return waitMillis == 0;
+    }
+
     /** Simulates a call to another system, if the scenario has one. */
     void simulateCall() {
         if (waitMillis > 0) {

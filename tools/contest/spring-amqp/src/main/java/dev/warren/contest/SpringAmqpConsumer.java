@@ -52,7 +52,9 @@ class SpringAmqpConsumer {
         String claim = "insert into inbox (message_id) values (?) on conflict do nothing";
         if (database.update(claim, UUID.fromString(messageId)) == 1) {
             turn.simulateCall();
-            database.update(Turn.INSERT, event.order());
+            if (turn.inserts()) {
+                database.update(Turn.INSERT, event.order());
+            }
             turn.handled();
         }
     }

@@ -38,7 +38,9 @@ class WarrenStarterConsumer {
 
     private void handle(OrderPlaced event) {
         turn.simulateCall();
-        database.update(Turn.INSERT, event.order());
+        if (turn.inserts()) {
+            database.update(Turn.INSERT, event.order());
+        }
         turn.handled();
     }
 

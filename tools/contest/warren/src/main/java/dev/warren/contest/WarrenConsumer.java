@@ -31,9 +31,11 @@ final class WarrenConsumer {
         }
         handler.transactional((event, transaction) -> {
             turn.simulateCall();
-            try (var insert = transaction.connection().prepareStatement(Turn.INSERT)) {
-                insert.setObject(1, event.order());
-                insert.executeUpdate();
+            if (turn.inserts()) {
+                try (var insert = transaction.connection().prepareStatement(Turn.INSERT)) {
+                    insert.setObject(1, event.order());
+                    insert.executeUpdate();
+                }
             }
             turn.handled();
         });

@@ -63,7 +63,7 @@ final class ConsumingRunner {
         var after = servers.cpu(process);
         stopConsumer();
 
-        var rows = takeRows();
+        var rows = takeRows(scenario, messages);
         messages.requireStoredOnce(name, rows.stream().map(Row::order).toList());
         var commits = rows.stream()
                 .map(Row::committed)
@@ -129,12 +129,16 @@ final class ConsumingRunner {
         process.awaitAnswer();
     }
 
-    /** Returns the handler's rows and empties its table. */
-    private List<Row> takeRows() throws SQLException {
+    /** Returns the handler's rows and empties its table. A handler that only waits leaves just the inbox rows. */
+    private List<Row> takeRows(ConsumingScenario scenario, OrderMessages messages) throws SQLException {
+        boolean inserts = scenario.waitMillis() == 0;
+        String query = inserts
+                ? "select order_id, pg_xact_commit_timestamp(xmin) from shipments"
+                : "select message_id, pg_xact_commit_timestamp(xmin) from inbox";
         var rows = new ArrayList<Row>();
         try (var connection = servers.postgres().connectAsSuperuser(name);
                 var statement = connection.createStatement()) {
-            try (var found = statement.executeQuery("select order_id, pg_xact_commit_timestamp(xmin) from shipments")) {
+            try (var found = statement.executeQuery(query)) {
                 while (found.next()) {
                     rows.add(new Row(
                             found.getObject(1, UUID.class),
@@ -143,6 +147,8 @@ final class ConsumingRunner {
             }
             statement.execute("truncate shipments");
         }
+        var sent = new HashSet<>(messages.orders());
+        rows.removeIf(row -> !inserts && !sent.contains(row.order()));
         return rows;
     }
 }
