@@ -7,7 +7,6 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.local.Await;
 import dev.warren.messaging.events.Message;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +31,8 @@ final class Wire implements AutoCloseable {
         await().pollDelay(Duration.ZERO).until(() -> {
             try {
                 channel().basicPublish(exchange, key, true, properties, body);
-                channel().waitForConfirmsOrDie(Await.LIMIT.toMillis());
+                // A broker that is starting may never confirm, so one try must leave time for the next.
+                channel().waitForConfirmsOrDie(10_000);
                 return true;
             } catch (IOException | TimeoutException | ShutdownSignalException e) {
                 disconnect();
