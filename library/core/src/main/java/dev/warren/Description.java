@@ -36,6 +36,7 @@ final class Description {
     final List<Repeat> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
     boolean catchesUp;
+    boolean managesTransactions;
     ObjectMapper json = DefaultJson.mapper();
 
     Description(String name) {

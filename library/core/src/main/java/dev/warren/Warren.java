@@ -89,7 +89,8 @@ public final class Warren implements AutoCloseable {
     }
 
     Handlers serveHandlers(Messaging engine) {
-        var application = new Handlers.Application(definitions, service.consumeInterceptors, commits::relayIfCommitted);
+        var application = new Handlers.Application(
+                definitions, service.consumeInterceptors, service.managesTransactions, commits::relayIfCommitted);
         return engine.serve(service.participant(), service.contract(), application);
     }
 

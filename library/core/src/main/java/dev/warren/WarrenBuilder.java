@@ -79,6 +79,7 @@ public final class WarrenBuilder {
     /** Who manages the transactions in which events are handled, if not JDBC itself; they are on the same database. */
     public WarrenBuilder transactions(Transactions transactions) {
         this.transactions = transactions;
+        service.managesTransactions = transactions != null;
         return this;
     }
 

@@ -77,6 +77,11 @@ class HandlerIsolationIT {
         }),
         ANOTHER_DATABASE_IS_DOWN("refused", it -> throwUndeclared(new SQLException("Connection refused", "08001"))),
         SQL_EXCEPTION_WITHOUT_STATE("no state", it -> throwUndeclared(new SQLException("no state"))),
+        FAILS_AT_COMMIT(
+                "checked_at_commit",
+                it -> Sql.update(
+                        it,
+                        "create temp table checked_at_commit (id int unique deferrable initially deferred); insert into checked_at_commit values (1), (1)")),
         ENDLESS_CONFLICT("conflict", it -> throwUndeclared(new SQLException("conflict", "40001")));
 
         private interface Action {

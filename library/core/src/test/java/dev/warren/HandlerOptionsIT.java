@@ -1,5 +1,6 @@
 package dev.warren;
 
+import static dev.warren.Workshop.jobs;
 import static dev.warren.Workshop.pass;
 import static dev.warren.Workshop.store;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -268,6 +269,46 @@ class HandlerOptionsIT {
         await().ignoreExceptions()
                 .untilAsserted(() -> assertThat(workshop.done()).containsExactly("survives"));
         await().until(warren::isReady);
+    }
+
+    @Test
+    void a_message_whose_inbox_row_is_refused_does_not_fail_the_one_that_commits_just_before_it() throws Exception {
+        var gate = new CountDownLatch(1);
+        workshop.start(workshop.service()
+                .retries(Job.class, Retries.NONE)
+                .on(Note.class, (note, transaction) -> pass(gate))
+                .on(Job.class, (job, transaction) -> {
+                    messages.add(transaction.message());
+                    store(transaction, job.name());
+                }));
+        // The inbox refuses the id of job 3.
+        workshop.execute("""
+                create table refused (id uuid);
+                create function refuse() returns trigger language plpgsql as $$
+                begin
+                    if new.message_id in (select id from refused) then raise 'refused'; end if;
+                    return new;
+                end $$;
+                create trigger refuse before insert on inbox for each row execute function refuse();
+                create function note() returns trigger language plpgsql as $$
+                begin
+                    if position('job 3'::bytea in new.body) > 0 then insert into refused values (new.id); end if;
+                    return new;
+                end $$;
+                create trigger note before insert on outbox for each row execute function note()""");
+
+        workshop.publish(new Note("lets a backlog build up"));
+        workshop.publish(jobs(6));
+        await().until(() -> workshop.texts("select id from outbox").isEmpty());
+        gate.countDown();
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().body()).asString().contains("job 3");
+        await().untilAsserted(
+                        () -> assertThat(workshop.done()).containsExactly("job 0", "job 1", "job 2", "job 4", "job 5"));
+        assertThat(messages).hasSize(5);
+        assertThat(workshop.texts("select distinct xmin::text from done"))
+                .as("transactions")
+                .hasSize(5);
     }
 
     @Test

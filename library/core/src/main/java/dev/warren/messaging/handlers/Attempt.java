@@ -39,6 +39,7 @@ final class Attempt {
     private final Environment environment;
     private final Invoker invoker;
     private final List<Task> tasks;
+    private final @Nullable Pipeline pipeline;
     private final Turns turns;
 
     final List<Result> results = new ArrayList<>();
@@ -62,7 +63,9 @@ final class Attempt {
 
     private @Nullable Throwable thrown;
 
-    Attempt(Environment environment, Invoker invoker, List<Task> tasks) {
+    /** @param pipeline null to use the service's transactions */
+    Attempt(Environment environment, Invoker invoker, List<Task> tasks, @Nullable Pipeline pipeline) {
+        this.pipeline = pipeline;
         this.environment = environment;
         this.invoker = invoker;
         this.tasks = tasks;
@@ -80,7 +83,11 @@ final class Attempt {
     private @Nullable Throwable commit() {
         connecting = true;
         try {
-            environment.transact(this::inTransaction);
+            if (pipeline == null) {
+                environment.transact(transaction -> inTransaction(transaction, null));
+            } else {
+                pipeline.transact(tasks.getFirst(), this::inTransaction);
+            }
         } catch (Throwable e) {
             return thrown != null ? thrown : e;
         }
@@ -91,7 +98,7 @@ final class Attempt {
         return null;
     }
 
-    private boolean inTransaction(Connection transaction) throws SQLException {
+    private boolean inTransaction(Connection transaction, @Nullable Claim made) throws SQLException {
         // A transaction manager may run the work again.
         results.clear();
         published.clear();
@@ -100,7 +107,7 @@ final class Attempt {
         committing = false;
         connected = true;
         try {
-            handleAll(transaction);
+            handleAll(transaction, made);
             committing = true;
             return true;
         } catch (Throwable e) {
@@ -111,11 +118,11 @@ final class Attempt {
         }
     }
 
-    private void handleAll(Connection transaction) throws Throwable {
+    private void handleAll(Connection transaction, @Nullable Claim made) throws Throwable {
         long deadline = System.nanoTime()
                 + tasks.getFirst().handler().execution().batchTime().toNanos();
         Instant now = environment.machine().now();
-        Claim claimed = Claim.insert(transaction, tasks, now);
+        Claim claimed = made == null ? Claim.insert(transaction, tasks, now) : made;
         claim = claimed;
         var unhandled = new ArrayList<UUID>();
         var predecessors = new ArrayList<UUID>();

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The tasks that wait for a group of threads, in the order of arrival and one at a time for each key. Thread-safe. */
@@ -60,6 +61,11 @@ final class Backlog {
             tasks.add(ready.remove());
         }
         return work.apply(tasks);
+    }
+
+    /** Takes the first ready task without waiting, if it is wanted and no errand is ahead of it. */
+    synchronized @Nullable Task poll(Predicate<Task> wanted) {
+        return !closed && errands.isEmpty() && !ready.isEmpty() && wanted.test(ready.element()) ? ready.remove() : null;
     }
 
     private static boolean canJoin(Task first, @Nullable Task next) {

@@ -6,6 +6,7 @@ import dev.warren.messaging.inbox.Inbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,9 +25,10 @@ import org.postgresql.PGConnection;
  *
  * @param ids those that were not in the inbox before
  * @param transactionId PostgreSQL's; empty if nothing was inserted
+ * @param session the value of {@code application_name} outside the transaction
  * @param marker the value of {@code application_name} while the transaction lasts
  */
-record Claim(Set<UUID> ids, String transactionId, String marker) {
+record Claim(Set<UUID> ids, String transactionId, String session, String marker) {
 
     private static final String SETTING = "application_name";
     /** PostgreSQL truncates the setting to 63 bytes. */
@@ -42,8 +44,8 @@ record Claim(Set<UUID> ids, String transactionId, String marker) {
                     + RETURNING;
 
     static Claim insert(Connection transaction, List<Task> tasks, Instant now) throws SQLException {
-        String marker = start(applicationName(transaction)) + " / "
-                + start(tasks.getFirst().handler().name());
+        String session = applicationName(transaction);
+        String marker = marker(session, tasks.getFirst());
         boolean one = tasks.size() == 1;
         var rows = Sql.select(
                 transaction,
@@ -53,14 +55,36 @@ record Claim(Set<UUID> ids, String transactionId, String marker) {
                 one ? tasks.getFirst().inboxId() : Sql.array("uuid", tasks, Task::inboxId),
                 marker);
         var ids = rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-        return new Claim(ids, rows.isEmpty() ? "" : rows.getFirst().getValue(), marker);
+        return new Claim(ids, rows.isEmpty() ? "" : rows.getFirst().getValue(), session, marker);
+    }
+
+    /** Commits, begins the next transaction and inserts a row in it, all in one round trip. */
+    static Claim afterCommit(Connection connection, Task task, String session, Instant now) throws SQLException {
+        String marker = marker(session, task);
+        try (var statements = connection.prepareStatement("commit; begin; " + ONE)) {
+            statements.setObject(1, now.atOffset(ZoneOffset.UTC));
+            statements.setObject(2, task.inboxId());
+            statements.setString(3, marker);
+            statements.execute();
+            statements.getMoreResults();
+            statements.getMoreResults();
+            try (var row = statements.getResultSet()) {
+                return row.next()
+                        ? new Claim(Set.of(task.inboxId()), row.getString("transaction"), session, marker)
+                        : new Claim(Set.of(), "", session, marker);
+            }
+        }
+    }
+
+    private static String marker(String session, Task task) {
+        return start(session) + " / " + start(task.handler().name());
     }
 
     private static String start(String text) {
         return text.substring(0, Math.min(text.length(), LONGEST_PART));
     }
 
-    private static String applicationName(Connection connection) throws SQLException {
+    static String applicationName(Connection connection) throws SQLException {
         return connection.isWrapperFor(PGConnection.class)
                 ? Objects.requireNonNullElse(
                         connection.unwrap(PGConnection.class).getParameterStatus(SETTING), "")

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ final class Executions {
     Optional<List<Task>> together(List<Task> tasks, ConnectionBudget.Share connections) throws AbandonedException {
         connections.acquire();
         try {
-            var attempt = new Attempt(environment, invoker, tasks);
+            var attempt = new Attempt(environment, invoker, tasks, null);
             Throwable failure = attempt.run();
             if (failure == null) {
                 return Optional.of(settle(attempt, tasks));
@@ -107,7 +108,7 @@ final class Executions {
         if (task.handler().execution().transactional()) {
             connections.acquire();
             try {
-                inTransaction(task);
+                inTransaction(task, null);
             } finally {
                 connections.release();
             }
@@ -116,11 +117,12 @@ final class Executions {
         }
     }
 
-    private void inTransaction(Task task) throws AbandonedException {
+    /** As {@link #alone}, for a transactional handler whose thread already holds one of its connections. */
+    void inTransaction(Task task, @Nullable Pipeline pipeline) throws AbandonedException {
         var backoff = Outages.newBackoff();
         int calls = 0;
         while (!invoker.isStopping()) {
-            var attempt = new Attempt(environment, invoker, List.of(task));
+            var attempt = new Attempt(environment, invoker, List.of(task), pipeline);
             Throwable failure = attempt.run();
             if (failure == null) {
                 settle(attempt, List.of(task));

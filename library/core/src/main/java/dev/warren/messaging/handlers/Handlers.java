@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -44,11 +45,13 @@ public final class Handlers implements QueueConsumer {
     /**
      * What the application provides.
      *
+     * @param managesTransactions whether handlers run in the application's transactions instead of plain JDBC's
      * @param relayIfCommitted see {@link Environment}
      */
     public record Application(
             List<HandlerDefinition> handlers,
             List<ConsumeInterceptor> interceptors,
+            boolean managesTransactions,
             Consumer<List<Message>> relayIfCommitted) {}
 
     /** How messages arrive. */
@@ -92,7 +95,10 @@ public final class Handlers implements QueueConsumer {
                 monitor,
                 configuration.outbox().claimAge());
         var executions = new Executions(environment, invoker, outages, settlement);
-        var shared = new Workers.Shared(executions, settlement, acknowledgements, queues::isPaused);
+        var pipelined = Optional.of(environment)
+                .filter(it -> !application.managesTransactions()
+                        && application.interceptors().isEmpty());
+        var shared = new Workers.Shared(executions, settlement, acknowledgements, queues::isPaused, pipelined);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         router = new Router(

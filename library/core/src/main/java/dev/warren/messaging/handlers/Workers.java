@@ -5,6 +5,7 @@ import dev.warren.messaging.handlers.Outages.AbandonedException;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,12 +18,17 @@ final class Workers {
 
     private static final Logger log = LoggerFactory.getLogger(Workers.class);
 
-    /** What all groups of workers use. */
+    /**
+     * What all groups of workers use.
+     *
+     * @param pipelined set if transactions may run in a {@link Pipeline}
+     */
     record Shared(
             Executions executions,
             Settlement settlement,
             Acknowledgements acknowledgements,
-            Predicate<String> isPaused) {}
+            Predicate<String> isPaused,
+            Optional<Environment> pipelined) {}
 
     final Backlog backlog = new Backlog();
     final ConnectionBudget.Share connections;
@@ -111,10 +117,10 @@ final class Workers {
     }
 
     private void handle(Task task) throws AbandonedException {
-        MDC.put("trace_id", task.span().getSpanContext().getTraceId());
-        MDC.put("event_id", task.event().id().toString());
-        MDC.put("event_type", task.event().type());
-        if (!isPaused(task)) {
+        addToLogContext(task);
+        if (!isPaused(task) && shared.pipelined().isPresent() && Pipeline.accepts(task)) {
+            handleWithFollowing(task, shared.pipelined().get());
+        } else if (!isPaused(task)) {
             shared.executions().alone(task, connections);
         } else if (task.handler().hasOwnQueue()) {
             shared.acknowledgements().requeue(task.delivery());
@@ -122,6 +128,32 @@ final class Workers {
             // The service's queue is still consumed for the other default handlers.
             shared.settlement().fail(task, Failure.postponed("its handler is paused"), null);
         }
+    }
+
+    private void handleWithFollowing(Task first, Environment environment) throws AbandonedException {
+        connections.acquire();
+        try (var pipeline = new Pipeline(environment, backlog, task -> !task.isStale() && !isPaused(task))) {
+            shared.executions().inTransaction(first, pipeline);
+            for (Task task = pipeline.next(); task != null; task = pipeline.next()) {
+                addToLogContext(task);
+                try {
+                    shared.executions().inTransaction(task, pipeline);
+                } catch (RuntimeException | Error e) {
+                    Link.abort(task.delivery().channel());
+                    throw e;
+                } finally {
+                    backlog.finish(task);
+                }
+            }
+        } finally {
+            connections.release();
+        }
+    }
+
+    private static void addToLogContext(Task task) {
+        MDC.put("trace_id", task.span().getSpanContext().getTraceId());
+        MDC.put("event_id", task.event().id().toString());
+        MDC.put("event_type", task.event().type());
     }
 
     private boolean isPaused(Task task) {
