@@ -723,6 +723,7 @@
                                     <style>PALANTIR</style>
                                 </palantirJavaFormat>
                                 <removeUnusedImports />
+                                <toggleOffOn />
                             </java>
                         </configuration>
                         <executions>

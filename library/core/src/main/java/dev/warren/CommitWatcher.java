@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -45,13 +46,13 @@ final class CommitWatcher implements AutoCloseable {
     private final Consumer<List<Message>> relay;
     private final LinkedBlockingQueue<Followed> published = new LinkedBlockingQueue<>(MOST_FOLLOWED);
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
+    private final AtomicBoolean started = new AtomicBoolean();
     private final Thread follower = Waits.thread("publisher", this::follow);
 
     /** @param relay takes over what is committed; never blocks */
     CommitWatcher(DataSource database, Consumer<List<Message>> relay) {
         this.database = database;
         this.relay = relay;
-        follower.start();
     }
 
     /** Relays a message of a transaction that is still open, if that commits; never blocks. */
@@ -65,6 +66,10 @@ final class CommitWatcher implements AutoCloseable {
     }
 
     private void follow(Message stored, boolean mayBeOpen) {
+        // Many services publish only from their decider, and never need the thread.
+        if (!started.get() && started.compareAndSet(false, true)) {
+            follower.start();
+        }
         // One that finds no room is for the sweep, like those that find none at the relay.
         published.offer(new Followed(stored, System.nanoTime(), mayBeOpen));
     }
@@ -128,7 +133,7 @@ final class CommitWatcher implements AutoCloseable {
 
     void close(Duration timeout) throws InterruptedException {
         closing.complete(null);
-        if (!follower.join(timeout)) {
+        if (follower.isAlive() && !follower.join(timeout)) {
             log.warn(
                     "The database did not respond within {} during shutdown; the latest events stay in the "
                             + "outbox and are sent later",

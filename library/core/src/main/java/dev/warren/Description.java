@@ -1,6 +1,7 @@
 package dev.warren;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.Repeats.Repeat;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -13,6 +14,8 @@ import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.requests.Formats;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +52,7 @@ final class Description {
     final Map<Class<?>, EventDefinition> named = new HashMap<>();
     final Map<Class<?>, Events.Upcast> upcasts = new LinkedHashMap<>();
     final Routing routing = new Routing();
+    final SagaCatalog sagas = new SagaCatalog();
 
     @Nullable
     Class<?> erasingEvent;
@@ -56,8 +60,22 @@ final class Description {
     ObjectMapper json = DefaultJson.mapper();
     EventCodec codec = new JacksonCodec(json);
 
+    Formats requestFormats = new Formats(new JavaTimeModule());
+
+    /** Set if the application has written them itself, so that they do not follow from event classes. */
+    private @Nullable Participant givenParticipant;
+
+    private @Nullable Contract<Object> givenContract;
+
     Description(String name) {
         this.name = name;
+    }
+
+    @SuppressWarnings("unchecked") // publishing an event of another contract fails with a ClassCastException
+    Description(Participant participant, Contract<?> contract) {
+        this(participant.name());
+        givenParticipant = participant;
+        givenContract = (Contract<Object>) contract;
     }
 
     private EventDefinition definition(Class<?> event) {
@@ -71,7 +89,16 @@ final class Description {
     }
 
     Contract<Object> contract() {
-        return events().contract(names(published.stream()), privacy());
+        return givenContract != null ? givenContract : events().contract(names(published.stream()), privacy());
+    }
+
+    /** Only a hand-written contract can convert an event to one of its older versions. */
+    Contract<Object> contract(List<String> versions) {
+        return givenContract != null ? givenContract.publishing(versions) : contract();
+    }
+
+    Set<Class<?>> ordered() {
+        return published.stream().filter(it -> definition(it).ordered()).collect(Collectors.toSet());
     }
 
     /** Any dead letter may hold personal data, except that of the erasing event, which is still needed. */
@@ -90,13 +117,16 @@ final class Description {
     }
 
     Participant participant() {
+        if (givenParticipant != null) {
+            return givenParticipant;
+        }
         var requests = answers.stream().map(it -> it.request().name()).collect(Collectors.toSet());
         var service = new Participant(name, noun(), names(consumed.stream()), requests, catchesUp, catchesUp);
         var queues = new HashMap<>(service.queues());
-        if (!handlers.isEmpty()) {
+        if (!handlers.isEmpty() || !sagas.isEmpty()) {
             queues.put(service.queue(), new HashSet<>());
         }
-        for (var handler : handlers(Description::notStarted)) {
+        for (var handler : declaredHandlers()) {
             queues.computeIfAbsent(handler.queue(service), queue -> new HashSet<>())
                     .add(handler.type());
         }
@@ -105,21 +135,43 @@ final class Description {
                 name, service.noun(), service.consumes(), requests, catchesUp, catchesUp, queues, routes);
     }
 
+    private List<HandlerDefinition> declaredHandlers() {
+        return handlers(Description::notStarted, saga -> Description::notStarted);
+    }
+
     private static Warren.Transaction notStarted(Invocation invocation) {
         throw new IllegalStateException("The service is not started");
     }
 
-    /** @throws IllegalArgumentException if two handlers have the same name but differ in how they run */
-    List<HandlerDefinition> handlers(Function<Invocation, Warren.Transaction> transactions) {
-        var definitions = handlers.stream()
+    /**
+     * Returns the application's handlers, and those through which the sagas consume.
+     *
+     * @param sagaBodies by handler name; they run only when a redrive is forecast
+     * @throws IllegalArgumentException if two handlers have the same name but differ in how they run
+     */
+    List<HandlerDefinition> handlers(
+            Function<Invocation, Warren.Transaction> transactions,
+            Function<String, HandlerDefinition.Body> sagaBodies) {
+        var ofApplication = handlers.stream()
                 .flatMap(handler -> consumed.stream()
                         .filter(event -> upcast(event).equals(handler.event()))
                         .map(event -> handler.build(
                                 definition(event),
                                 retries.getOrDefault(handler.event(), Retries.DEFAULT),
                                 transactions)))
-                .map(this::erasing)
-                .toList();
+                .map(this::erasing);
+        var ofSagas = sagas.consumedByHandler().entrySet().stream()
+                .flatMap(saga -> consumed.stream()
+                        .filter(event -> saga.getValue().contains(upcast(event)))
+                        .map(event -> new HandlerDefinition(
+                                saga.getKey(),
+                                definition(event).name(),
+                                false,
+                                new HandlerDefinition.Execution(true, 0, 1, Duration.ZERO),
+                                Retries.DEFAULT,
+                                null,
+                                sagaBodies.apply(saga.getKey()))));
+        var definitions = Stream.concat(ofApplication, ofSagas).toList();
         var byName = new HashMap<String, HandlerDefinition>();
         for (var handler : definitions) {
             var first = byName.computeIfAbsent(handler.name(), name -> handler);
@@ -161,19 +213,28 @@ final class Description {
     }
 
     void requireHandlers() {
+        var ofSagas = sagas.consumedByHandler();
+        var handled = new HashSet<Class<?>>();
+        ofSagas.values().forEach(handled::addAll);
         for (var handler : handlers) {
-            if (upcasts.containsKey(handler.event())) {
+            if (ofSagas.containsKey(handler.name())) {
+                throw new IllegalArgumentException(
+                        "The handler name %s is used by a saga. Choose another name".formatted(handler.name()));
+            }
+            handled.add(handler.event());
+        }
+        for (Class<?> event : handled) {
+            if (upcasts.containsKey(event)) {
                 throw new IllegalArgumentException(
                         "%s is upcast to %s, so its handler would never be called. Remove the handler or the upcast"
-                                .formatted(
-                                        handler.event().getName(),
-                                        upcast(handler.event()).getName()));
+                                .formatted(event.getName(), upcast(event).getName()));
             }
         }
-        requireErasure(handlers(Description::notStarted).stream()
+        sagas.requireComplete(events());
+        requireErasure(declaredHandlers().stream()
                 .anyMatch(it -> privacy().endsWith(it.type()) && it.execution().transactional()));
         var without = names(Stream.concat(consumed.stream().<Class<?>>map(this::upcast), retries.keySet().stream())
-                .filter(event -> handlers.stream().noneMatch(it -> it.event().equals(event))));
+                .filter(event -> !handled.contains(event)));
         if (!without.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s has no handler for %s. Add one with on(…), or start the service with a decider"
@@ -190,6 +251,11 @@ final class Description {
     }
 
     void requireNoHandlers() {
+        if (!sagas.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has sagas, so its decider cannot have its own table. Add the decider with saga(DeciderDefinition.of(…))"
+                            .formatted(name));
+        }
         requireErasure(consumed.contains(erasingEvent));
         if (!routing.sources.isEmpty()) {
             throw new IllegalArgumentException(
@@ -202,7 +268,8 @@ final class Description {
         if (!handled.isEmpty()) {
             throw new IllegalArgumentException(
                     ("%s has a decider, so it cannot also have handlers or retries for %s. Declare these "
-                                    + "events with consumes(…) and handle them in the decider")
+                                    + "events with consumes(…) and handle them in the decider, or add the decider"
+                                    + " with saga(DeciderDefinition.of(…))")
                             .formatted(name, handled));
         }
         if (!consumeInterceptors.isEmpty()) {

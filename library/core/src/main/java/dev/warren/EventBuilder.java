@@ -2,6 +2,7 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.messaging.events.Subjects;
 import java.util.List;
 import java.util.function.Function;
 import org.apiguardian.api.API;

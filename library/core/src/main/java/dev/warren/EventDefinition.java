@@ -1,6 +1,6 @@
 package dev.warren;
 
-import java.nio.charset.StandardCharsets;
+import dev.warren.messaging.events.Subjects;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -63,11 +63,7 @@ record EventDefinition(
         return String.valueOf(subject.apply(event));
     }
 
-    /** Returns the subject as a UUID, which is always the same for the same text. */
     UUID subjectId(Object event) {
-        Object value = subject.apply(event);
-        return value instanceof UUID id
-                ? id
-                : UUID.nameUUIDFromBytes(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+        return Subjects.id(subject.apply(event));
     }
 }

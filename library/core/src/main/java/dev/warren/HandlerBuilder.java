@@ -138,8 +138,10 @@ public final class HandlerBuilder<E> {
         return name;
     }
 
-    /** @param transactions gives a transactional handler its view of an invocation */
-    /** @param received the handler's event, or an older version that is upcast to it */
+    /**
+     * @param received the handler's event, or an older version that is upcast to it
+     * @param transactions gives a transactional handler its view of an invocation
+     */
     HandlerDefinition build(
             EventDefinition received, Retries usual, Function<Invocation, Warren.Transaction> transactions) {
         String type = received.name();

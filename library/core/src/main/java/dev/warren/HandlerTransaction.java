@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.handlers.Invocation;
+import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -10,7 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** A transactional handler's view of its invocation. */
-record HandlerTransaction(Invocation invocation, Publisher publisher) implements Warren.Transaction {
+record HandlerTransaction(Invocation invocation, Publisher publisher, Sagas sagas) implements Warren.Transaction {
 
     @Override
     public Connection connection() {
@@ -20,6 +21,11 @@ record HandlerTransaction(Invocation invocation, Publisher publisher) implements
     @Override
     public MessageMetadata message() {
         return invocation.message();
+    }
+
+    @Override
+    public <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException {
+        return sagas.start(connection(), saga, data);
     }
 
     @Override

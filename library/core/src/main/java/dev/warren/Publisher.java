@@ -10,6 +10,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.handlers.Invocation;
@@ -25,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Publisher {
 
     private final EventMessages<Object> messages;
-    private final Events events;
+    private final Set<Class<?>> ordered;
     private final Contract<Object> contract;
     private final CommitWatcher commits;
     private final Clock clock;
@@ -58,7 +60,7 @@ final class Publisher {
             Consumer<List<Message>> relay) {
         this.interceptors = List.copyOf(service.publishInterceptors);
         this.messages = messages;
-        this.events = service.events();
+        this.ordered = service.ordered();
         this.contract = service.contract();
         this.commits = commits;
         this.clock = clock;
@@ -71,7 +73,6 @@ final class Publisher {
      *
      * @param cause the handler call that publishes it, if any
      */
-    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
     void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
             throws SQLException {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -84,12 +85,26 @@ final class Publisher {
                 causation(cause),
                 trace(cause),
                 intercepted(event, headers));
-        if (events.definition(event.getClass()).ordered()) {
+        if (ordered.contains(event.getClass())) {
             message = Predecessors.name(transaction, contract.subject().apply(event), message, now);
         }
-        var erased = messages.erased(message.properties().getType(), event);
-        new Erasures(contract.privacy()).erase(transaction, erased.stream().toList(), now);
-        outbox.insertNew(transaction, message, now);
+        store(transaction, message, said, cause);
+    }
+
+    /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
+    void publish(Connection transaction, EventScope scope, PublishedEvent event, @Nullable Invocation cause)
+            throws SQLException {
+        var message = messages.writeInScope(scope.scope(), event, causation(cause), trace(cause));
+        MessageSize.check(message.properties(), message.body());
+        store(transaction, message, event, cause);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Invocation cause)
+            throws SQLException {
+        var erased = messages.erased(message.properties().getType(), event.event());
+        new Erasures(contract.privacy()).erase(transaction, erased.stream().toList(), event.at());
+        outbox.insertNew(transaction, message, event.at());
         if (cause != null && cause.transaction() == transaction) {
             cause.stored(message);
         } else {
@@ -98,7 +113,7 @@ final class Publisher {
         }
     }
 
-    /** As {@link #publish}, for an event that goes out once it is due. Returns what {@link #cancel} takes. */
+    /** As {@code publish}, for an event that goes out once it is due. Returns what {@link #cancel} takes. */
     UUID publishAt(
             Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
             throws SQLException {

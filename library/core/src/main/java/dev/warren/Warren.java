@@ -2,11 +2,11 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.Settings;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
@@ -14,16 +14,15 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.registry.Registry;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,8 +53,10 @@ import org.jspecify.annotations.Nullable;
 public final class Warren implements AutoCloseable {
 
     private final Messaging messaging;
+    private final boolean ownsEngine;
     private final CommitWatcher commits;
     private final Publisher publisher;
+    private final SagaRuntime sagas;
     private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
     private final OpenDeliveries deliveries;
@@ -64,15 +65,17 @@ public final class Warren implements AutoCloseable {
     private final Messaging.Infrastructure infrastructure;
     private @Nullable Requests requests;
 
-    Warren(Description service, Settings.Source settings, Messaging.Infrastructure infrastructure) {
+    /** @param ownsEngine false if a framework has created the engine and closes it */
+    Warren(Description service, Messaging messaging, boolean ownsEngine) {
         this.service = service;
-        this.infrastructure = infrastructure;
-        definitions = service.handlers(this::transactionOf);
-        messaging = new Messaging(settings, infrastructure);
+        this.messaging = messaging;
+        this.ownsEngine = ownsEngine;
+        infrastructure = messaging.infrastructure();
         deliveries = OpenDeliveries.of(infrastructure.broker());
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var configuration = Settings.read(MessagingConfiguration.class, settings);
-        var messages = new EventMessages<>(service.participant(), service.contract(), configuration.encoding());
+        var configuration = messaging.configuration();
+        var messages = new EventMessages<>(
+                service.participant(), service.contract(configuration.versions()), configuration.encoding());
         commits = new CommitWatcher(infrastructure.database(), relay);
         publisher = new Publisher(
                 messages,
@@ -81,30 +84,35 @@ public final class Warren implements AutoCloseable {
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 relay);
+        sagas = new SagaRuntime(service, messaging, publisher);
+        definitions = service.handlers(it -> new HandlerTransaction(it, publisher, sagas.operations), sagas::body);
         repeats = new Repeats(
                 service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
     }
 
-    private Transaction transactionOf(Invocation invocation) {
-        return new HandlerTransaction(invocation, publisher);
+    Commands<?, ?> serveHandlers() {
+        return sagas.serve(new Handlers.Application(
+                definitions,
+                service.consumeInterceptors,
+                service.managesTransactions,
+                commits::relayIfCommitted,
+                service.sagas.consumedByHandler().keySet(),
+                sagas::checkRelease));
     }
 
-    Handlers serveHandlers(Messaging engine) {
-        var application = new Handlers.Application(
-                definitions, service.consumeInterceptors, service.managesTransactions, commits::relayIfCommitted);
-        return engine.serve(service.participant(), service.contract(), application);
+    void answerRequests() {
+        if (!service.answers.isEmpty()) {
+            messaging.answer(service.requestFormats, service.answers);
+        }
     }
 
     /** Blocks until the tables are there; nothing is left running if it fails. */
     <C> C start(Function<Messaging, C> serve, Duration timeout) throws InterruptedException {
         try {
             C commands = serve.apply(messaging);
-            var formats = new Formats(new JavaTimeModule());
-            requests = messaging.requests(formats);
+            requests();
             messaging.awaitTables(timeout);
-            if (!service.answers.isEmpty()) {
-                messaging.answer(formats, service.answers);
-            }
+            answerRequests();
             heldEvents().keepOrder(() -> awaitBroker(timeout));
             repeats.start();
             return commands;
@@ -154,6 +162,11 @@ public final class Warren implements AutoCloseable {
          */
         UUID publishAt(Instant due, Object event) throws SQLException;
 
+        /** Starts a saga if this transaction commits; see {@link Warren#startSaga}. */
+        default <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException {
+            throw new UnsupportedOperationException(getClass().getName() + " cannot start sagas");
+        }
+
         /** Returns the id, attempt and headers of the message that is being handled. */
         default MessageMetadata message() {
             throw new UnsupportedOperationException(getClass().getName() + " has no message metadata");
@@ -177,6 +190,44 @@ public final class Warren implements AutoCloseable {
      */
     public static WarrenBuilder service(String name) {
         return new WarrenBuilder(name);
+    }
+
+    /**
+     * Returns a builder for a service with a hand-written contract, such as one that is shared as a library.
+     *
+     * @param engine has the service's settings, database and broker; the code that created it also closes it
+     */
+    public static ContractServiceBuilder service(Participant participant, Contract<?> contract, Messaging engine) {
+        return new ContractServiceBuilder(participant, contract, engine);
+    }
+
+    /**
+     * Starts an instance of a saga as part of the caller's transaction, so that it starts if and only if that
+     * transaction commits. Blocks on the database, but not on the broker.
+     *
+     * @param saga a definition that was passed to {@link WarrenBuilder#saga(SagaDefinition)}
+     * @return false if an instance with the same key has already started; nothing is changed then
+     * @throws IllegalStateException if the connection is in auto-commit mode
+     */
+    public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
+        return sagas.operations.start(transaction, saga, data);
+    }
+
+    /**
+     * Cancels an instance as part of the caller's transaction, which compensates its steps. An instance that has not
+     * started yet is cancelled when it starts. Commit soon, because the service's sagas wait for the instance's lock.
+     *
+     * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
+     * @return false if the instance has already completed, failed or been cancelled
+     */
+    public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
+            throws SQLException {
+        return sagas.operations.cancel(transaction, saga, key, reason);
+    }
+
+    /** Returns access to the instances of the service's sagas, to list, forecast, retry or cancel them. */
+    public Sagas sagas() {
+        return sagas.operations;
     }
 
     /**
@@ -248,7 +299,18 @@ public final class Warren implements AutoCloseable {
      *     request fails or times out
      */
     public <Q, A> CompletableFuture<A> ask(Request<Q, A> request, Q question, Duration deadline) {
-        return Objects.requireNonNull(requests, "The service is not started").ask(request, question, deadline);
+        return requests().ask(request, question, deadline);
+    }
+
+    /**
+     * Returns the client behind {@link #ask}. In a service that was {@linkplain ContractServiceBuilder started in the
+     * background}, the first call creates it, so make that call during startup.
+     */
+    public synchronized Requests requests() {
+        if (requests == null) {
+            requests = messaging.requests(service.requestFormats);
+        }
+        return requests;
     }
 
     /**
@@ -371,6 +433,8 @@ public final class Warren implements AutoCloseable {
         }
         repeats.close();
         commits.close();
-        messaging.close();
+        if (ownsEngine) {
+            messaging.close();
+        }
     }
 }

@@ -20,6 +20,7 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
 import dev.warren.messaging.broker.Tls;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.requests.Answer;
@@ -28,6 +29,11 @@ import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
+import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.Effect;
+import dev.warren.saga.EffectHandler;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -37,6 +43,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -219,6 +226,66 @@ public final class WarrenBuilder {
         options.accept(handler);
         service.handlers.add(handler);
         return consumes(handler.event());
+    }
+
+    /**
+     * Adds a saga, and declares the events that it publishes and consumes. It has a separate queue, inbox entries and
+     * dead letters, and Warren stores its instances. A service can have any number of sagas beside its handlers.
+     *
+     * @throws IllegalArgumentException if the service already has a saga with this name
+     */
+    public WarrenBuilder saga(SagaDefinition<?> saga) {
+        var model = saga.model();
+        service.sagas.add(model);
+        service.published.addAll(model.published());
+        service.consumed.addAll(model.consumed());
+        return this;
+    }
+
+    /** Like {@link #saga(SagaDefinition)}, for a hand-written decider. */
+    public WarrenBuilder saga(DeciderDefinition<?, ?, ?> saga) {
+        var model = saga.model();
+        service.sagas.add(model);
+        service.published.addAll(model.published());
+        service.consumed.addAll(model.consumed());
+        return this;
+    }
+
+    /** Lets the service start although a saga that it no longer has still has active instances. They never end. */
+    public WarrenBuilder removedSaga(String name) {
+        service.sagas.removed.add(name);
+        return this;
+    }
+
+    /**
+     * Adds the code that performs an effect of the sagas.
+     *
+     * @throws IllegalArgumentException if the effect already has a handler
+     */
+    public WarrenBuilder effect(EffectHandler handler) {
+        service.sagas.add(handler);
+        return this;
+    }
+
+    /** A shortcut for {@code effect(effect.handledBy(action))}. */
+    public <Q> WarrenBuilder effect(Effect<Q> effect, Effect.Action<? super Q> action) {
+        return effect(effect.handledBy(action));
+    }
+
+    /** A shortcut for {@code effect(effect.handledBy(call))}. */
+    public <Q, R> WarrenBuilder effect(Effect.WithResult<Q, R> effect, Effect.Call<? super Q, ? extends R> call) {
+        return effect(effect.handledBy(call));
+    }
+
+    /**
+     * Runs the check that {@link #start()} makes of stored sagas, for use before a deployment. It needs only the
+     * {@link #database}, reads every active instance once, and changes nothing.
+     *
+     * @return why the start would be refused, each reason with its number of instances; empty if it would not
+     */
+    public List<String> checkSagas() throws SQLException {
+        var check = new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
+        return Sql.transact(given(database, "database"), check::problems);
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */
@@ -431,17 +498,17 @@ public final class WarrenBuilder {
      *
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      * @throws IllegalStateException if the database cannot be used within the {@link #startupTimeout}; the message
-     *     contains the reason
+     *     contains the reason; or if {@link #checkSagas} finds a problem
      */
     public Warren start() throws InterruptedException {
         service.requireHandlers();
         var warren = warren();
-        warren.start(warren::serveHandlers, startupTimeout);
+        warren.start(engine -> warren.serveHandlers(), startupTimeout);
         return warren;
     }
 
     /**
-     * Like {@link #start()}, for a saga: a service that has one {@link Decider} instead of handlers. Declare the events
+     * Like {@link #start()}, for a service that has only one {@link Decider}, with its own table. Declare the events
      * that the decider receives with {@link #consumes}.
      *
      * @param states loads and stores the decider's state, and finds expired deadlines
@@ -473,8 +540,7 @@ public final class WarrenBuilder {
         var ownMeters = new CompositeMeterRegistry();
         ownMeters.config().commonTags("service", service.name);
         ownMeters.add(meters);
-        return new Warren(
-                service,
+        var engine = new Messaging(
                 (setting, type) -> settings.get(setting),
                 new Infrastructure(
                         given(broker, "broker"),
@@ -485,6 +551,7 @@ public final class WarrenBuilder {
                         ownMeters,
                         tracing,
                         new DatabaseClock(Clock.systemUTC())));
+        return new Warren(service, engine, true);
     }
 
     /**

@@ -23,7 +23,6 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
 import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.handlers.NoDecider;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
@@ -230,15 +229,9 @@ public final class Messaging implements AutoCloseable {
         return start(new Service<>(participant, contract, decider, states, Optional.of(effects)), null);
     }
 
-    /** Starts a service whose events go to handlers instead of a decider. Applications use {@code Warren.service}. */
+    /** Starts a service in the background. With an application, events go to its handlers first. */
     @API(status = API.Status.INTERNAL)
-    public Handlers serve(Participant participant, Contract<?> contract, Handlers.Application application) {
-        var none = new NoDecider();
-        start(new Service<>(participant, contract, none, none, Optional.empty()), application);
-        return handlers.orElseThrow();
-    }
-
-    private <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
+    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
         if (runtime != null) {
             throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
@@ -311,7 +304,8 @@ public final class Messaging implements AutoCloseable {
                 infrastructure.transactions(),
                 machine,
                 messages -> served(runtime).relay(messages),
-                application.relayIfCommitted());
+                application.relayIfCommitted(),
+                (delivery, event, span, routed) -> served(runtime).decide(delivery, event, span, routed));
         var source = new Handlers.Source(
                 served(links).consuming(),
                 served(bindings),
@@ -451,6 +445,16 @@ public final class Messaging implements AutoCloseable {
             connection.abort();
             throw e;
         }
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public Infrastructure infrastructure() {
+        return infrastructure;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public MessagingConfiguration configuration() {
+        return configuration;
     }
 
     /** Returns the running service, or empty before {@code serve} is called. */

@@ -136,6 +136,16 @@ public final class Retries {
         return new Retries(delays, Set.copyOf(types));
     }
 
+    /** Returns a copy with at most this many retries and without jitter, for deterministic tests. */
+    public Retries limit(int most) {
+        return new Retries(
+                delays.stream()
+                        .limit(most)
+                        .map(it -> new Delay(it.longest(), false))
+                        .toList(),
+                notRetried);
+    }
+
     /** Returns whether the exception is an instance of a type passed to {@link #except}. Causes are not checked. */
     public boolean excludes(Throwable failure) {
         return notRetried.stream().anyMatch(type -> type.isInstance(failure));

@@ -10,8 +10,11 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Something to decide about, and whom to tell. */
 sealed interface Arrival<I, S> {
@@ -49,15 +52,26 @@ sealed interface Arrival<I, S> {
         return delivered().flatMap(delivery -> Replays.run(delivery.properties()));
     }
 
+    /** Who acknowledges or retries it, if the batch loop does not. */
+    default @Nullable Routed routed() {
+        return null;
+    }
+
     static <I, S> Arrival<I, S> of(
             Delivery delivery, EventMessages<?> messages, Decider<?, S, I, ?> decider, Span span) {
+        return of(delivery, () -> messages.read(delivery.properties(), delivery.body()), decider, span, null);
+    }
+
+    static <I, S> Arrival<I, S> of(
+            Delivery delivery, Supplier<Heard> read, Decider<?, S, I, ?> decider, Span span, @Nullable Routed routed) {
         try {
-            var heard = messages.read(delivery.properties(), delivery.body());
-            I input = decider.toInput(heard.event(), heard.sequence());
-            return new Event<>(delivery, heard, Objects.requireNonNull(input, "Decider.toInput returned null"), span);
+            Heard heard = read.get();
+            Object event = routed == null ? heard.event() : new Routed.Event(routed.handler(), heard.event());
+            I input = Objects.requireNonNull(decider.toInput(event, heard.sequence()), "Decider.toInput returned null");
+            return new Event<>(delivery, heard, input, span, routed);
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             // Thrown on, it would close the channel, and the message would come again for ever.
-            return new Unhandled<>(delivery, Failure.of(e), span);
+            return new Unhandled<>(delivery, Failure.of(e), span, routed);
         }
     }
 
@@ -70,10 +84,37 @@ sealed interface Arrival<I, S> {
         Delivery delivery();
     }
 
-    record Event<I, S>(Delivery delivery, Heard heard, I input, Span span) implements Input<I, S>, Delivered<I, S> {}
+    record Event<I, S>(
+            Delivery delivery,
+            Heard heard,
+            I input,
+            Span span,
+            @Nullable Routed routed) implements Input<I, S>, Delivered<I, S> {
+
+        Event(Delivery delivery, Heard heard, I input, Span span) {
+            this(delivery, heard, input, span, null);
+        }
+
+        UUID inboxId() {
+            return routed == null ? heard.id() : routed.inboxId();
+        }
+
+        Unhandled<I, S> failed(Failure failure) {
+            return new Unhandled<>(delivery, failure, span, routed);
+        }
+    }
 
     /** A delivery that cannot be handled whatever the state of any aggregate: it climbs the retry ladder or is parked. */
-    record Unhandled<I, S>(Delivery delivery, Failure failure, Span span) implements Delivered<I, S> {}
+    record Unhandled<I, S>(
+            Delivery delivery,
+            Failure failure,
+            Span span,
+            @Nullable Routed routed) implements Delivered<I, S> {
+
+        Unhandled(Delivery delivery, Failure failure, Span span) {
+            this(delivery, failure, span, null);
+        }
+    }
 
     /**
      * A delivery about which nothing is decided; it is acknowledged in its place among the others.

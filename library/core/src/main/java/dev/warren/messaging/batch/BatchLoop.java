@@ -12,6 +12,7 @@ import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.replay.CatchUp;
@@ -133,6 +134,11 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             var span = machine.tracing().processing(service.participant().queue(), delivery);
             intake.add(Arrival.of(messages.identified(delivery), messages, service.decider(), span));
         }
+    }
+
+    /** Takes a delivery that was read from a named handler's queue; never blocks. */
+    void receive(Delivery delivery, Heard event, Span span, Routed routed) {
+        intake.add(Arrival.of(delivery, () -> event, service.decider(), span, routed));
     }
 
     /** Takes a delivery that is not decided about, but copied to a retry queue or the dead letters; never blocks. */
@@ -373,10 +379,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         String reason = Failure.reasonOf(cause);
         return switch (arrival) {
             case Arrival.Event<I, S> event ->
-                new Arrival.Unhandled<>(
-                        event.delivery(),
-                        failure(cause, reason).retried(service.decider().retries(event.input()), cause),
-                        event.span());
+                event.failed(failure(cause, reason).retried(service.decider().retries(event.input()), cause));
             // Its copy is the last resort: there is nothing to do but to try on.
             case Arrival.Unhandled<I, S> unhandled -> {
                 log.error(

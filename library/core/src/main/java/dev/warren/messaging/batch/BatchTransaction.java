@@ -112,18 +112,19 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         var ids = new ArrayList<UUID>();
         for (var arrival : batch) {
             if (arrival instanceof Arrival.Event<I, S> event) {
-                ids.add(event.heard().id());
+                ids.add(event.inboxId());
             }
         }
         var fresh = new HashSet<>(database().inbox().insert(transaction, ids, now));
         return batch.stream()
-                .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event)
-                        || fresh.remove(event.heard().id()))
+                .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event) || fresh.remove(event.inboxId()))
                 .toList();
     }
 
     /** It is committed: whatever fails here must not have the batch decided again. */
     private void handOver(Fold<K, S, I, F> fold, List<Arrival<I, S>> batch) {
+        // First, because a routed delivery that has not failed is acknowledged with the batch.
+        fold.routedFailures.forEach(Runnable::run);
         try {
             surroundings.outgoing().offer(fold.out);
             effects.ifPresent(runner -> fold.effects.forEach(runner::start));
@@ -168,10 +169,10 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         if (!(arrival instanceof Arrival.Event<I, S> event) || !isSuspect(event)) {
             return arrival;
         }
-        var id = event.heard().id();
+        var id = event.inboxId();
         return database().run(connection -> database().suspects().mayBeTried(connection, id, now))
                 ? arrival
-                : new Arrival.Unhandled<>(event.delivery(), Failure.CRASH_SUSPECT, event.span());
+                : event.failed(Failure.CRASH_SUSPECT);
     }
 
     /** Nobody died of it. */
@@ -179,7 +180,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         if (arrival instanceof Arrival.Event<I, S> event && isSuspect(event)) {
             try {
                 database().run(connection -> {
-                    database().suspects().clear(connection, event.heard().id());
+                    database().suspects().clear(connection, event.inboxId());
                     return event;
                 });
             } catch (SQLException e) {

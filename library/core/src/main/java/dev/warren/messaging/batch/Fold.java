@@ -13,6 +13,7 @@ import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.effects.EffectRunner.Asked;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
@@ -74,6 +75,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     final List<Message> out = new ArrayList<>();
     /** Messages that are tried later, parked or left alone: the inbox must not hold them. */
     final List<UUID> unhandled = new ArrayList<>();
+
+    /** Hands each {@link Routed} delivery that failed back to its consumer; to be run after the commit. */
+    final List<Runnable> routedFailures = new ArrayList<>();
 
     final List<Asked<F>> effects = new ArrayList<>();
     final List<Outcome<I, S>> outcomes = new ArrayList<>();
@@ -149,7 +153,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         SpanContext trace = arrival.trace();
         // First of all: what cannot be said must not have changed anything.
         var events = decided.published();
-        var written = events.stream().map(said -> write(said, arrival)).toList();
+        var written = events.stream().map(said -> write(key, said, arrival)).toList();
         received(key, arrival);
         for (int i = 0; i < written.size(); i++) {
             PublishedEvent said = events.get(i);
@@ -166,8 +170,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         outcomes.add(new Outcome<>(arrival, decided.state(), null, null, written));
     }
 
-    private Message write(PublishedEvent said, Arrival<I, S> arrival) {
-        var written = messages.write(said, causation(arrival), arrival.trace());
+    private Message write(K key, PublishedEvent said, Arrival<I, S> arrival) {
+        String scope = key instanceof EventScope it ? it.scope() : "";
+        var written = messages.writeInScope(scope, said, causation(arrival), arrival.trace());
         var message = arrival.replay().map(written::replayed).orElse(written);
         MessageSize.check(message.properties(), message.body());
         return message;
@@ -189,14 +194,20 @@ final class Fold<K extends Comparable<K>, S, I, F> {
 
     private void failed(Arrival<I, S> arrival, RuntimeException failure, Failure why) {
         var retries = arrival.about().map(decider::retries).orElse(why.retries());
+        Routed routed = arrival.routed();
+        if (routed != null) {
+            Throwable cause = arrival instanceof Arrival.Event<I, S> ? failure : null;
+            routedFailures.add(() -> routed.fail(why.retried(retries, failure), cause));
+        }
         var copy = arrival.delivered()
+                .filter(delivery -> routed == null)
                 .map(delivery -> FailedMessages.copy(participant, delivery, why.retried(retries, failure), now))
                 .orElse(null);
         if (copy != null) {
             out.add(copy.message());
         }
         if (arrival instanceof Arrival.Event<I, S> event) {
-            unhandled.add(event.heard().id());
+            unhandled.add(event.inboxId());
         }
         outcomes.add(new Outcome<>(arrival, null, failure, copy, List.of()));
     }

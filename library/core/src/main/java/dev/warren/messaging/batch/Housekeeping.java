@@ -59,7 +59,7 @@ final class Housekeeping<S, I> {
     private boolean movingDeadlines;
     private @Nullable Instant movingFailedAt;
     private int claimedAtOnce = CLAIMED_AT_ONCE;
-    private boolean deadlinesExpected = true;
+    private volatile boolean deadlinesExpected = true;
     private volatile Backlog backlog = new Backlog(0, null);
     private volatile int overdue;
 
@@ -115,7 +115,7 @@ final class Housekeeping<S, I> {
         return deadlinesExpected;
     }
 
-    /** To be called whenever something was decided, which may have set a deadline. */
+    /** To be called whenever something was decided, which may have set a deadline; from any thread. */
     void decided() {
         deadlinesExpected = true;
         stir();

@@ -201,7 +201,14 @@ final class Intake<I, S> implements Commands<I, S> {
 
     void acknowledge(List<Arrival<I, S>> batch) {
         var highest = new LinkedHashMap<Channel, Long>();
-        batch.forEach(arrival -> arrival.delivered().ifPresent(d -> highest.put(d.channel(), d.tag())));
+        for (var arrival : batch) {
+            Routed routed = arrival.routed();
+            if (routed != null) {
+                routed.finish();
+            } else {
+                arrival.delivered().ifPresent(it -> highest.put(it.channel(), it.tag()));
+            }
+        }
         highest.forEach((channel, tag) -> {
             try {
                 channel.basicAck(tag, true);

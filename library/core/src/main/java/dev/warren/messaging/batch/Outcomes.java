@@ -55,6 +55,10 @@ final class Outcomes<I, S> {
     }
 
     private void answer(Outcome<I, S> outcome) {
+        if (outcome.failure() != null && outcome.arrival().routed() != null) {
+            // Its consumer counts and logs it.
+            return;
+        }
         if (outcome.arrival() instanceof Arrival.Command<I, S> command) {
             if (outcome.failure() != null) {
                 fail(command, outcome.failure());

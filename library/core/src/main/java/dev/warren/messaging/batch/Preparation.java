@@ -7,6 +7,7 @@ import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.migrations.UnsupportedDatabaseException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,13 +46,23 @@ final class Preparation {
         return migrations.underway().isPresent();
     }
 
-    void run(CountDownLatch stopping) throws InterruptedException {
+    /** Returns the reasons for which the service must not start on these tables. */
+    interface Check {
+        List<String> problems() throws SQLException;
+    }
+
+    void run(CountDownLatch stopping, Check check) throws InterruptedException {
         var backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
         do {
             try {
                 migrations.run();
-                trouble = null;
-                return;
+                List<String> problems = check.problems();
+                if (problems.isEmpty()) {
+                    trouble = null;
+                    return;
+                }
+                trouble = String.join("\n", problems);
+                refused.complete(null);
             } catch (SQLException | RuntimeException | Error e) {
                 // Flyway's own and the pool's: whatever it is, the service waits for it to pass.
                 String reason = UntrustedPeerException.of("the database", e)

@@ -4,12 +4,17 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.replay.CatchUp;
+import java.sql.SQLException;
+import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Consumes a service's messages in place of its {@link BatchLoop}, which then only maintains the outbox. */
 @API(status = INTERNAL)
 public interface QueueConsumer {
+
+    /** Returns why this release cannot continue what earlier ones have stored. Called when the tables exist. */
+    List<String> checkStoredState() throws SQLException;
 
     /** Called once, when the tables exist and the service has caught up with the journal. */
     void start();

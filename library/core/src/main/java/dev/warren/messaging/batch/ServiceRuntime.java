@@ -20,6 +20,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.effects.Dependency;
 import dev.warren.messaging.effects.EffectRunner;
+import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.Relay;
@@ -29,6 +30,7 @@ import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.trace.Span;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -198,7 +200,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         return preparation.isUnderway();
     }
 
-    /** Completes if the database is not PostgreSQL; {@link #databaseTrouble} names it. */
+    /** Completes if the database is not PostgreSQL or holds state that this release cannot continue; see {@link #databaseTrouble}. */
     public CompletableFuture<Void> databaseRefused() {
         return preparation.refused;
     }
@@ -226,6 +228,16 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     public void relay(List<Message> messages) {
         loop.housekeeping.stir();
         relay.offer(messages);
+    }
+
+    /** Takes a delivery for the decider from the consumer of a named handler's queue; never blocks. */
+    public void decide(Delivery delivery, Heard event, Span span, Routed routed) {
+        loop.receive(delivery, event, span, routed);
+    }
+
+    /** Makes the service look for deadlines, because one may have been stored outside its batches. */
+    public void expectDeadline() {
+        loop.housekeeping.decided();
     }
 
     /** Whether nothing is under way or soon due, so that the database need hardly be asked. */
@@ -261,7 +273,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Blocks until the tables are up to date, and does nothing else. */
     public void migrate() throws InterruptedException {
-        preparation.run(stopping);
+        preparation.run(stopping, List::of);
     }
 
     /**
@@ -279,7 +291,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     private void run(Waits.Task prepared) throws InterruptedException {
         // Messages are consumed only once there is a database that can take them.
-        preparation.run(stopping);
+        preparation.run(stopping, () -> handlers.isPresent() ? handlers.get().checkStoredState() : List.of());
         prepared.run();
         listen();
         loop.run();

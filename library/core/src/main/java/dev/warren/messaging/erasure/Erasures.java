@@ -50,6 +50,13 @@ public record Erasures(Privacy privacy) {
             insert into dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             select id, message_id, 'ERASED', ?, ? from forgotten""";
 
+    /** An active saga must still finish or compensate, so it is only marked, and expires when it ends. */
+    private static final String EXPIRE_SAGAS = """
+            with expired as (
+                update warren_sagas set erased = true, expires_at = case when step is null then ?::timestamptz end
+                where subject = any(?) returning saga, key)
+            update warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
+
     private static final String NOT_KEPT = """
             insert into dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             select ?, ?, 'ERASED', ?, ? where exists (select from erased_subjects where subject = any(?))""";
@@ -63,6 +70,7 @@ public record Erasures(Privacy privacy) {
         var impersonal = new Sql.Values("text", privacy.impersonal().toArray());
         Sql.update(transaction, REMEMBER, now, ids);
         Sql.update(transaction, FORGET, ids, impersonal, privacy.erasedBy().orElseThrow(), now);
+        Sql.update(transaction, EXPIRE_SAGAS, now, ids);
     }
 
     /**

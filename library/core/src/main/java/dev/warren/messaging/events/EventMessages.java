@@ -76,9 +76,14 @@ public final class EventMessages<E> {
      * @param trace the step of the trace in which it is said
      */
     public Message write(PublishedEvent published, @Nullable UUID causation, SpanContext trace) {
+        return writeInScope("", published, causation, trace);
+    }
+
+    /** Like {@link #write(PublishedEvent, UUID, SpanContext)}, with an id that also depends on an {@link EventScope}. */
+    public Message writeInScope(String scope, PublishedEvent published, @Nullable UUID causation, SpanContext trace) {
         E event = ofContract(published.event());
         UUID id = EventIds.of(
-                participant.name(),
+                participant.name() + scope,
                 contract.subject().apply(event),
                 contract.type().apply(event),
                 published.sequence(),

@@ -3,12 +3,16 @@ package dev.warren.messaging.handlers;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.batch.Routed;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.time.Machine;
+import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +34,13 @@ public record Environment(
         Transactions transactions,
         Machine machine,
         Consumer<List<Message>> relay,
-        Consumer<List<Message>> relayIfCommitted) {
+        Consumer<List<Message>> relayIfCommitted,
+        BatchInput decider) {
+
+    /** Takes a delivery for one of the next batches of the service's decider; never blocks. */
+    public interface BatchInput {
+        void decide(Delivery delivery, Heard event, Span span, Routed routed);
+    }
 
     <T> T transact(Sql.Work<T> work) throws SQLException {
         var result = new ArrayList<T>(1);

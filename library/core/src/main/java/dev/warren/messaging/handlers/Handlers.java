@@ -10,6 +10,7 @@ import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
@@ -17,12 +18,14 @@ import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -47,17 +50,23 @@ public final class Handlers implements QueueConsumer {
      *
      * @param managesTransactions whether handlers run in the application's transactions instead of plain JDBC's
      * @param relayIfCommitted see {@link Environment}
+     * @param batched the names of the handlers whose messages go to the service's decider instead of their body
+     * @param storedStateCheck see {@link #checkStoredState}
      */
     public record Application(
             List<HandlerDefinition> handlers,
             List<ConsumeInterceptor> interceptors,
             boolean managesTransactions,
-            Consumer<List<Message>> relayIfCommitted) {}
+            Consumer<List<Message>> relayIfCommitted,
+            Set<String> batched,
+            Sql.Work<List<String>> storedStateCheck) {}
 
     /** How messages arrive. */
     public record Source(Link link, Bindings bindings, EventMessages<?> messages, UnknownTypes unknownTypes) {}
 
     private final Participant service;
+    private final Application application;
+    private final Environment environment;
     private final Duration shutdownTimeout;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -79,6 +88,8 @@ public final class Handlers implements QueueConsumer {
             MessagingConfiguration configuration,
             HandlerSettings settings,
             MeterRegistry meters) {
+        this.application = application;
+        this.environment = environment;
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         acknowledgements = new Acknowledgements(timer, configuration.prefetch());
@@ -104,12 +115,7 @@ public final class Handlers implements QueueConsumer {
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         router = new Router(
-                environment,
-                source.messages(),
-                source.unknownTypes(),
-                application.handlers(),
-                shared,
-                task -> workers(task.handler()).backlog.add(task));
+                environment, source.messages(), source.unknownTypes(), application.handlers(), shared, this::dispatch);
         trial = new HandlerTrial(environment, router, invoker, this::workers);
         for (String name : queues.names()) {
             Gauge.builder("warren.handler.paused", queues, it -> it.isPaused(name) ? 1 : 0)
@@ -119,6 +125,19 @@ public final class Handlers implements QueueConsumer {
         }
         workers.values().forEach(Workers::start);
         var unused = timer.scheduleWithFixedDelay(this::inspect, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void dispatch(Task task) {
+        if (application.batched().contains(task.handler().name())) {
+            router.toDecider(task);
+        } else {
+            workers(task.handler()).backlog.add(task);
+        }
+    }
+
+    @Override
+    public List<String> checkStoredState() throws SQLException {
+        return Sql.transact(environment.database(), application.storedStateCheck());
     }
 
     private void createWorkers(List<HandlerDefinition> handlers, ConnectionBudget budget, Workers.Shared shared) {

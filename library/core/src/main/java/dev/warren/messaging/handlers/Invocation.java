@@ -30,6 +30,10 @@ public final class Invocation {
         return task.event().event();
     }
 
+    public long sequence() {
+        return task.event().sequence();
+    }
+
     public UUID messageId() {
         return task.event().id();
     }

@@ -1,6 +1,7 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.batch.Routed;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
@@ -23,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -194,6 +196,43 @@ final class Router {
         Object key = subject == null ? inboxId : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
         Span span = environment.machine().tracing().processing(handler.queue(service), delivery);
         return new Task(arrivals.incrementAndGet(), key, delivery, handler, event, inboxId, span);
+    }
+
+    /** Has the service's decider handle a task in one of its batches. */
+    void toDecider(Task task) {
+        if (Replays.run(task.delivery().properties()).isPresent()) {
+            // A saga would repeat its steps for the past. No inbox entry is made, so the live copy is still handled.
+            settlement.ignoreReplay(task.delivery());
+            return;
+        }
+        var settled = new AtomicBoolean();
+        environment.decider().decide(task.delivery(), task.event(), task.span(), new Routed() {
+            @Override
+            public String handler() {
+                return task.handler().name();
+            }
+
+            @Override
+            public UUID inboxId() {
+                return task.inboxId();
+            }
+
+            @Override
+            public void finish() {
+                if (settled.compareAndSet(false, true)) {
+                    acknowledgements.finish(task.delivery());
+                }
+            }
+
+            @Override
+            public void fail(Failure failure, @Nullable Throwable cause) {
+                if (settled.compareAndSet(false, true)) {
+                    submit(
+                            task.delivery(),
+                            () -> settlement.fail(task, failure, cause == null ? null : StackTraces.of(cause)));
+                }
+            }
+        });
     }
 
     private void reject(String queue, Delivery delivery, Failure failure, boolean isUnknownHere) {

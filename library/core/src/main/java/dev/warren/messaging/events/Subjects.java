@@ -1,21 +1,27 @@
-package dev.warren;
+package dev.warren.messaging.events;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the property that holds an event's subject. The lookup costs more than publishing, so it is done once. */
-final class Subjects {
+@API(status = INTERNAL)
+public final class Subjects {
 
     private Subjects() {}
 
     /** Uses the first record component or field, or the class's name if there is none. */
-    static Function<Object, @Nullable Object> first(Class<?> type) {
+    public static Function<Object, @Nullable Object> first(Class<?> type) {
         if (type.isRecord() && type.getRecordComponents().length > 0) {
             return named(type, type.getRecordComponents()[0].getName());
         }
@@ -26,7 +32,7 @@ final class Subjects {
     }
 
     /** @throws IllegalArgumentException if the class has no accessor, getter or field of that name */
-    static Function<Object, @Nullable Object> named(Class<?> type, String property) {
+    public static Function<Object, @Nullable Object> named(Class<?> type, String property) {
         String getter = "get" + Character.toUpperCase(property.charAt(0)) + property.substring(1);
         AccessibleObject member = Stream.<AccessibleObject>concat(
                         Stream.of(property, getter)
@@ -50,6 +56,14 @@ final class Subjects {
                         "Cannot read the subject %s of the event %s".formatted(property, type.getName()), e);
             }
         };
+    }
+
+    /** Returns a subject as a UUID, which is always the same for the same text. */
+    public static UUID id(@Nullable Object subject) {
+        if (subject instanceof UUID id) {
+            return id;
+        }
+        return UUID.nameUUIDFromBytes(String.valueOf(subject).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the instance fields, those of the class itself before inherited ones. */

@@ -1,0 +1,124 @@
+package dev.warren;
+
+import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.EffectHandler;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.store.DeciderProgram;
+import dev.warren.saga.store.JsonCodec;
+import dev.warren.saga.store.Program;
+import dev.warren.saga.store.Programs;
+import dev.warren.saga.store.StepsProgram;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Collects the sagas and effects of a service, and checks that they fit together. */
+final class SagaCatalog {
+
+    /** @param program creates the saga's program from the service's codec and events */
+    private record Entry(
+            List<Class<?>> consumed,
+            List<Class<?>> published,
+            List<String> effects,
+            BiFunction<JsonCodec, Events, Program<?, ?, ?>> program) {}
+
+    final Set<String> removed = new HashSet<>();
+    private final Map<String, Entry> sagas = new LinkedHashMap<>();
+    private final Map<String, EffectHandler> effects = new HashMap<>();
+
+    <T> void add(SagaModel<T> saga) {
+        add(
+                saga.name(),
+                new Entry(
+                        saga.consumed(),
+                        saga.published(),
+                        saga.effects(),
+                        (codec, events) -> new StepsProgram<>(
+                                saga,
+                                codec,
+                                event -> events.definition(event.getClass())
+                                        .subject()
+                                        .apply(event),
+                                effects)));
+    }
+
+    void add(DeciderDefinition.Model<?, ?, ?> saga) {
+        add(
+                saga.name(),
+                new Entry(
+                        saga.consumed(),
+                        saga.published(),
+                        List.of(),
+                        (codec, events) -> new DeciderProgram<>(saga, codec)));
+    }
+
+    private void add(String name, Entry saga) {
+        if (sagas.putIfAbsent(name, saga) != null) {
+            throw new IllegalArgumentException("There are two sagas named %s. Rename one of them".formatted(name));
+        }
+    }
+
+    void add(EffectHandler effect) {
+        if (effects.putIfAbsent(effect.name(), effect) != null) {
+            throw new IllegalArgumentException(
+                    "The effect %s has two handlers. Remove one, or rename one effect".formatted(effect.name()));
+        }
+    }
+
+    boolean isEmpty() {
+        return sagas.isEmpty();
+    }
+
+    /** Returns the events that each saga consumes, by the name of the handler that stands for the saga. */
+    Map<String, List<Class<?>>> consumedByHandler() {
+        var consumed = new LinkedHashMap<String, List<Class<?>>>();
+        sagas.forEach((name, saga) -> consumed.put(Programs.handlerName(name), saga.consumed()));
+        return consumed;
+    }
+
+    Programs programs(EventCodec codec, Events events) {
+        var json = new JsonCodec() {
+            @Override
+            public String write(Object value) throws IOException {
+                return new String(codec.write(value), StandardCharsets.UTF_8);
+            }
+
+            @Override
+            public <T> T read(String text, Class<T> type) throws IOException {
+                return codec.read(text.getBytes(StandardCharsets.UTF_8), type);
+            }
+        };
+        return new Programs(sagas.values().stream()
+                .<Program<?, ?, ?>>map(saga -> saga.program().apply(json, events))
+                .toList());
+    }
+
+    void requireComplete(Events events) {
+        sagas.forEach((name, saga) -> {
+            if (removed.contains(name)) {
+                throw new IllegalArgumentException(
+                        "Saga %s is passed to both saga(…) and removedSaga(…). Remove one call".formatted(name));
+            }
+            for (String effect : saga.effects()) {
+                if (!effects.containsKey(effect)) {
+                    throw new IllegalArgumentException(
+                            "Saga %s calls the effect %s, which has no handler. Add one with effect(…)"
+                                    .formatted(name, effect));
+                }
+            }
+            for (Class<?> event : saga.published()) {
+                if (events.definition(event).ordered()) {
+                    throw new IllegalArgumentException(
+                            "Saga %s cannot publish the ordered event %s. Remove ordered = true"
+                                    .formatted(name, event.getName()));
+                }
+            }
+        });
+    }
+}

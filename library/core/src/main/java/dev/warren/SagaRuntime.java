@@ -1,0 +1,93 @@
+package dev.warren;
+
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.handlers.NoDecider;
+import dev.warren.saga.store.Command;
+import dev.warren.saga.store.Programs;
+import dev.warren.saga.store.ReleaseCheck;
+import dev.warren.saga.store.SagaEngine;
+import dev.warren.saga.store.SagaKey;
+import dev.warren.saga.store.SagaTable;
+import dev.warren.saga.store.SagaTransactions;
+import dev.warren.saga.store.StoredSaga;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Connects the sagas of a service to its engine and its outbox. */
+final class SagaRuntime implements SagaTransactions.Outgoing {
+
+    final Sagas operations;
+
+    private final Description service;
+    private final Messaging messaging;
+    private final Publisher publisher;
+    private final SagaEngine engine;
+    private final SagaTable table;
+    private final SagaTransactions transactions;
+
+    SagaRuntime(Description service, Messaging messaging, Publisher publisher) {
+        this.service = service;
+        this.messaging = messaging;
+        this.publisher = publisher;
+        var infrastructure = messaging.infrastructure();
+        Programs programs = service.sagas.programs(service.codec, service.events());
+        engine = new SagaEngine(programs, infrastructure.clock());
+        table = new SagaTable(programs, infrastructure.meters());
+        transactions = new SagaTransactions(engine, table, this);
+        operations = new Sagas(transactions, infrastructure.database(), this::submit);
+    }
+
+    /** Starts the engine with the sagas as its decider. Without sagas, it never polls their table. */
+    Commands<?, ?> serve(Handlers.Application handlers) {
+        Participant participant = service.participant();
+        if (service.sagas.isEmpty()) {
+            var none = new NoDecider();
+            return messaging.start(
+                    new Service<>(participant, service.contract(), none, none, Optional.empty()), handlers);
+        }
+        return messaging.start(
+                new Service<>(participant, service.contract(), engine, table, Optional.of(engine)), handlers);
+    }
+
+    List<String> checkRelease(Connection transaction) throws SQLException {
+        return new ReleaseCheck(engine.programs(), service.sagas.removed)
+                .beforeStart(transaction, engine.clock().instant());
+    }
+
+    /** Returns what handles a saga's event outside a batch, which the forecast of a redrive needs. */
+    HandlerDefinition.Body body(String handler) {
+        return call -> transactions.apply(
+                Objects.requireNonNull(call.transaction()), engine.command(handler, call.event(), call.sequence()));
+    }
+
+    @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider
+    private CompletableFuture<StoredSaga> submit(Command command) {
+        return ((Commands<Command, StoredSaga>)
+                        messaging.runtime().orElseThrow().commands())
+                .submit(command);
+    }
+
+    @Override
+    public void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException {
+        publisher.publish(
+                transaction,
+                from,
+                event,
+                messaging.handlers().map(Handlers::current).orElse(null));
+    }
+
+    @Override
+    public void expectDeadline() {
+        messaging.runtime().orElseThrow().expectDeadline();
+    }
+}

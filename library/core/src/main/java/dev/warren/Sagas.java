@@ -1,0 +1,182 @@
+package dev.warren;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.database.Sql;
+import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaForecast;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.WaitingSagas;
+import dev.warren.saga.store.Command;
+import dev.warren.saga.store.Programs;
+import dev.warren.saga.store.SagaKey;
+import dev.warren.saga.store.SagaQueries;
+import dev.warren.saga.store.SagaTransactions;
+import dev.warren.saga.store.StoredSaga;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows an operator what a service's sagas wait for and how they will end, and lets the operator intervene. All methods
+ * except {@link #submit} block on the database. Thread-safe.
+ *
+ * <p>Each action is written to the instance's {@linkplain SagaInstance#auditLog() audit log} in the same transaction.
+ * It throws {@link NoSuchElementException} if there is no such instance, and {@link IllegalStateException} if it does
+ * not apply to the instance's state.
+ */
+@API(status = STABLE)
+public final class Sagas {
+
+    private static final int MOST_LISTED = 1_000;
+    private static final int LONGEST_TEXT = 1_000;
+
+    private static final String AUDIT =
+            "insert into warren_saga_audit (saga, key, action, step, actor, note, at) values (?, ?, ?, ?, ?, ?, ?)";
+
+    private final Programs programs;
+    private final SagaTransactions transactions;
+    private final SagaQueries queries;
+    private final Function<Command, CompletableFuture<StoredSaga>> engine;
+
+    Sagas(SagaTransactions transactions, DataSource database, Function<Command, CompletableFuture<StoredSaga>> engine) {
+        this.transactions = transactions;
+        this.engine = engine;
+        programs = transactions.engine().programs();
+        queries = new SagaQueries(programs, database, transactions.engine().clock());
+    }
+
+    /** Returns the names of the service's sagas, sorted. */
+    public Set<String> names() {
+        return programs.names();
+    }
+
+    /** Returns a saga as a Mermaid flowchart, or empty if it is a hand-written decider. */
+    public Optional<String> mermaid(String saga) {
+        return programs.model(saga).map(SagaModel::mermaid);
+    }
+
+    /** Returns the active instances of all sagas, grouped by saga, status and step. */
+    public List<WaitingSagas> waiting() throws SQLException {
+        return queries.waiting();
+    }
+
+    /**
+     * Returns one page of the instances in a group, starting with the one that has waited longest.
+     *
+     * @param after the last instance of the previous page, or null for the first page
+     * @param limit from 1 to 1,000
+     */
+    public List<WaitingSagas.Member> list(WaitingSagas group, WaitingSagas.@Nullable Member after, int limit)
+            throws SQLException {
+        Settings.between("The limit", limit, 1, MOST_LISTED);
+        return queries.members(group, after, limit);
+    }
+
+    /** Predicts what happens to a group if no reply arrives. It examines the 10,000 instances that waited longest. */
+    public SagaForecast forecast(WaitingSagas group) throws SQLException {
+        return queries.forecast(group);
+    }
+
+    /** Returns an instance with its history, or empty if it does not exist or its retention has expired. */
+    public Optional<SagaInstance> find(String saga, Object key) throws SQLException {
+        return queries.find(key(saga, key));
+    }
+
+    /** Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt. */
+    public void retry(String saga, Object key, String step, String actor) throws SQLException {
+        SagaKey instance = key(saga, key);
+        act(instance, new SagaInput.Retry(instance.key(), step), "RETRY", step, actor, null);
+    }
+
+    /** Cancels a running instance, which compensates its steps. */
+    public void cancel(String saga, Object key, String reason, String actor) throws SQLException {
+        SagaKey instance = key(saga, key);
+        act(instance, new SagaInput.Cancel(instance.key(), reason), "CANCEL", null, actor, reason);
+    }
+
+    /** Records that a step was undone by other means, and continues with the compensation of earlier steps. */
+    public void markCompensated(String saga, Object key, String step, String note, String actor) throws SQLException {
+        SagaKey instance = key(saga, key);
+        act(instance, new SagaInput.MarkCompensated(instance.key(), step), "MARK_COMPENSATED", step, actor, note);
+    }
+
+    private void act(
+            SagaKey key, SagaInput input, String action, @Nullable String step, String actor, @Nullable String note)
+            throws SQLException {
+        requireText("actor", actor);
+        if (note != null) {
+            requireText("reason or note", note);
+        }
+        if (programs.model(key.saga()).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Saga %s is a hand-written decider. Pass it an input with submit(…)".formatted(key.saga()));
+        }
+        var command = new Command.SagaCommand(key, input);
+        try {
+            Sql.transact(queries.database(), transaction -> {
+                StoredSaga stored = transactions.lock(transaction, command);
+                if (stored == null) {
+                    throw new NoSuchElementException(
+                            "Saga %s has no instance with the key %s".formatted(key.saga(), key.key()));
+                }
+                if (!transactions.apply(transaction, command)) {
+                    throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s"
+                            .formatted(action, key.saga(), stored.status()));
+                }
+                Instant now = queries.clock().instant();
+                return Sql.update(transaction, AUDIT, key.saga(), key.key(), action, step, actor, note, now);
+            });
+        } catch (NonRetryableException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    private static void requireText(String what, String text) {
+        if (text.isBlank() || text.length() > LONGEST_TEXT || text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException(
+                    "The %s must be text of 1 to %s characters without a NUL character, but was blank or had %s"
+                            .formatted(what, LONGEST_TEXT, text.length()));
+        }
+    }
+
+    /**
+     * Passes an input to a hand-written decider without blocking; see {@link Commands#submit}.
+     *
+     * @return completes after the commit with the instance's state, or with null if it does not exist
+     */
+    @SuppressWarnings("unchecked") // the definition's decider has produced the state
+    public <S, I> CompletableFuture<@Nullable S> submit(DeciderDefinition<S, I, ?> saga, I input) {
+        return engine.apply(transactions.engine().command(saga.name(), input))
+                .thenApply(stored -> stored == null ? null : (S) stored.state());
+    }
+
+    <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
+        return transactions.start(transaction, transactions.engine().command(saga.name(), saga.start(data)));
+    }
+
+    boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {
+        requireText("reason", reason);
+        SagaKey instance = key(saga.name(), key);
+        return transactions.apply(
+                transaction, new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
+    }
+
+    private SagaKey key(String saga, Object key) {
+        return new SagaKey(programs.get(saga).name(), SagaModel.keyText(saga, key));
+    }
+}

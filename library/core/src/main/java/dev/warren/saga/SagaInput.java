@@ -1,0 +1,46 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
+/** What can happen to an instance of a saga. Tests pass these to {@link SagaDefinition#decider()}. */
+@API(status = STABLE)
+public sealed interface SagaInput {
+
+    /** Returns the key of the instance. */
+    String key();
+
+    /** Create it with {@link SagaDefinition#start}. */
+    record Start(String key, Object data) implements SagaInput {}
+
+    /** A reply has arrived. */
+    record Received(String key, Object event) implements SagaInput {}
+
+    /** The timer of a step has expired: its current attempt has timed out, or the delay before a retry is over. */
+    record TimedOut(String key, String step) implements SagaInput {}
+
+    /** @param result what the effect returned; it is ignored for an effect without a result */
+    record CallSucceeded(String key, String step, Object result) implements SagaInput {}
+
+    /** @param refused whether the call certainly had no effect; otherwise its outcome is unknown */
+    record CallFailed(String key, String step, int attempt, String reason, boolean refused) implements SagaInput {}
+
+    /** @param round see {@link StepState#round()} */
+    record CompensationSucceeded(String key, String step, int round) implements SagaInput {}
+
+    /** @param refused whether no retry can help */
+    record CompensationFailed(String key, String step, int round, int attempt, String reason, boolean refused)
+            implements SagaInput {}
+
+    record Cancel(String key, String reason) implements SagaInput {}
+
+    /** An operator sends a waiting step, or its compensation, again. */
+    record Retry(String key, String step) implements SagaInput {}
+
+    /** An operator has undone a step by other means. */
+    record MarkCompensated(String key, String step) implements SagaInput {}
+
+    /** Continues an instance whose waiting step was {@linkplain SagaDefinition#removedStep removed}. */
+    record Resume(String key) implements SagaInput {}
+}

@@ -1,0 +1,103 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.messaging.NonRetryableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a {@link SagaDefinition}, for the decider, the store and the verifier.
+ *
+ * @param stages the steps in order; those of one stage run in parallel
+ * @param starts the events that start the saga, each with a function that returns its data
+ * @param correlations functions that return the saga's key from an event, for events whose subject is not the key
+ * @param person returns the subject whose erasure deletes an instance
+ * @param renamedSteps the current name of a step, by its former name
+ * @param dataMigrations by the version that they produce
+ */
+@API(status = INTERNAL)
+public record SagaModel<T>(
+        String name,
+        Class<T> type,
+        Function<? super T, ?> key,
+        List<List<Step<T>>> stages,
+        Map<Class<?>, Function<Object, T>> starts,
+        Set<Class<?>> cancellations,
+        Map<Class<?>, Function<Object, ?>> correlations,
+        @Nullable Ending<T> onSuccess,
+        @Nullable Ending<T> onFailure,
+        Duration retention,
+        Function<? super T, ?> person,
+        Map<String, String> renamedSteps,
+        Set<String> removedSteps,
+        NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations) {
+
+    private static final int LONGEST_KEY = 255;
+
+    /** @param event creates the event from the data and the reason of the failure, which is empty after a success */
+    public record Ending<T>(Class<?> type, BiFunction<T, String, ?> event) {}
+
+    public List<Step<T>> steps() {
+        return stages.stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the classes of the events that the saga consumes. */
+    public List<Class<?>> consumed() {
+        return Stream.of(
+                        starts.keySet().stream(),
+                        cancellations.stream(),
+                        steps().stream().flatMap(Step::replies))
+                .flatMap(it -> it)
+                .toList();
+    }
+
+    /** Returns the classes of the events that the saga publishes. */
+    public List<Class<?>> published() {
+        Stream<Class<?>> ofSteps = steps().stream()
+                .flatMap(Step::actions)
+                .flatMap(it -> it instanceof Step.Publish<T> publish ? Stream.of(publish.type()) : Stream.empty());
+        Stream<Class<?>> endings = Stream.concat(Stream.ofNullable(onSuccess), Stream.ofNullable(onFailure))
+                .map(Ending::type);
+        return Stream.concat(ofSteps, endings).distinct().toList();
+    }
+
+    /** Returns the names of the effects that the saga calls. */
+    public List<String> effects() {
+        return steps().stream()
+                .flatMap(Step::actions)
+                .filter(Step.Call.class::isInstance)
+                .map(Step.Action::label)
+                .distinct()
+                .toList();
+    }
+
+    public String mermaid() {
+        return Mermaid.of(this);
+    }
+
+    /**
+     * Returns a key as it is stored.
+     *
+     * @throws NonRetryableException if the key is null, empty, too long or contains a NUL character
+     */
+    public static String keyText(String saga, @Nullable Object key) {
+        String text = key == null ? "" : key.toString();
+        if (text.isEmpty() || text.length() > LONGEST_KEY || text.indexOf('\0') >= 0) {
+            throw new NonRetryableException(
+                    "The key of saga %s must have 1 to %s characters and no NUL character, but %s"
+                            .formatted(saga, LONGEST_KEY, key == null ? "was null" : "had " + text.length()));
+        }
+        return text;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
+/** Where an instance of a saga stands as a whole. The names are stored. */
+@API(status = STABLE)
+public enum SagaStatus {
+    /** A reply or a cancellation has arrived before the start, and is kept for it. */
+    NOT_STARTED,
+    RUNNING,
+    /** A step failed or the instance was cancelled, and compensations are in progress. */
+    COMPENSATING,
+    /** A compensation keeps failing, and an operator has to retry it or mark it as done. */
+    PARKED,
+    COMPLETED,
+    /** Every step that may have taken effect was compensated. A late success returns it to {@link #COMPENSATING}. */
+    COMPENSATED;
+
+    /** Returns whether the instance has started and has not ended. */
+    public boolean isActive() {
+        return this == RUNNING || this == COMPENSATING || this == PARKED;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Retries;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of a saga, as a {@link StepBuilder} describes it.
+ *
+ * @param condition null if the step always runs
+ * @param action null if the step only waits for an event
+ * @param success the event that completes the step, or the result of its call; null if there is neither
+ * @param failures the events that fail the step, each with a function that returns the reason
+ * @param timeout null if neither the step nor its compensation waits for anything
+ * @param needsNoCompensation whether the definition states that the step leaves nothing to undo
+ */
+@API(status = INTERNAL)
+public record Step<T>(
+        String name,
+        @Nullable Predicate<? super T> condition,
+        @Nullable Action<T> action,
+        @Nullable Success<T> success,
+        Map<Class<?>, Function<Object, String>> failures,
+        @Nullable Duration timeout,
+        Retries retries,
+        @Nullable Compensation<T> compensation,
+        boolean needsNoCompensation) {
+
+    /** What a step or a compensation does. */
+    public sealed interface Action<T> {
+
+        /** Returns the name of the event's class or of the effect. */
+        String label();
+    }
+
+    public record Publish<T>(Class<?> type, Function<? super T, ?> event) implements Action<T> {
+        @Override
+        public String label() {
+            return type.getSimpleName();
+        }
+    }
+
+    public record Call<T>(String effect, Function<? super T, ?> request) implements Action<T> {
+        @Override
+        public String label() {
+            return effect;
+        }
+    }
+
+    /** @param update adds the event or result to the saga's data */
+    public record Success<T>(Class<?> type, BiFunction<T, Object, T> update) {}
+
+    /** @param confirmedBy the event that confirms a published compensation; null if publishing it is enough */
+    public record Compensation<T>(
+            Action<T> action, @Nullable Class<?> confirmedBy, Retries retries) {
+
+        public boolean waits() {
+            return action instanceof Call<T> || confirmedBy != null;
+        }
+    }
+
+    public boolean isCall() {
+        return action instanceof Call<T>;
+    }
+
+    /** Returns whether the step waits for a reply or for the end of a call. */
+    public boolean waits() {
+        return isCall() || success != null;
+    }
+
+    /** Returns the class of the event that completes the step, or null. */
+    public @Nullable Class<?> completedBy() {
+        return isCall() || success == null ? null : success.type();
+    }
+
+    /** Returns the classes of all events that the step consumes. */
+    public Stream<Class<?>> replies() {
+        return Stream.of(
+                        Stream.<Class<?>>ofNullable(completedBy()),
+                        failures.keySet().stream(),
+                        Stream.<Class<?>>ofNullable(compensation == null ? null : compensation.confirmedBy()))
+                .flatMap(it -> it);
+    }
+
+    /** Returns the step's action and that of its compensation, as far as they exist. */
+    public Stream<Action<T>> actions() {
+        return Stream.concat(
+                Stream.ofNullable(action), Stream.ofNullable(compensation).map(Compensation::action));
+    }
+
+    Step<T> limitRetries(int most) {
+        var limited = compensation == null
+                ? null
+                : new Compensation<>(
+                        compensation.action(),
+                        compensation.confirmedBy(),
+                        compensation.retries().limit(most));
+        return new Step<>(
+                name, condition, action, success, failures, timeout, retries.limit(most), limited, needsNoCompensation);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.Settings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes one step of a saga; see {@link SagaDefinition#step}. A step publishes an event, calls an {@link Effect}, or
+ * only waits for an event. The functions must be pure, because Warren may call them more than once. Not thread-safe.
+ *
+ * @param <T> the saga's data
+ */
+@API(status = STABLE)
+public final class StepBuilder<T> {
+
+    /** A crash can lose a call, so a call is repeated by default. The outbox never loses an event. */
+    private static final Retries CALL_RETRIES = Retries.times(2, Duration.ofSeconds(1));
+
+    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(3650);
+
+    private final String name;
+    private final Map<Class<?>, Function<Object, String>> failures = new LinkedHashMap<>();
+    private @Nullable Predicate<? super T> condition;
+    private Step.@Nullable Action<T> action;
+    private Step.@Nullable Success<T> reply;
+    private Step.@Nullable Success<T> result;
+    private @Nullable Duration timeout;
+    private @Nullable Retries retries;
+    private Step.@Nullable Action<T> compensation;
+    private @Nullable Class<?> confirmation;
+    private @Nullable Retries compensationRetries;
+    private boolean needsNoCompensation;
+
+    StepBuilder(String name) {
+        this.name = Rules.requireName("A step", name);
+    }
+
+    /** Runs the step only if the condition holds when the saga reaches it. Otherwise the step is skipped. */
+    public StepBuilder<T> when(Predicate<? super T> condition) {
+        this.condition = once(this.condition, condition, "a condition");
+        return this;
+    }
+
+    /** Publishes an event. Without {@link #completesOn}, the step completes as soon as the event is in the outbox. */
+    public <E> StepBuilder<T> publish(Class<E> type, Function<? super T, ? extends E> event) {
+        return act(new Step.Publish<>(type, event));
+    }
+
+    /** Calls an effect. The step completes when its {@link EffectHandler} returns. */
+    public <Q> StepBuilder<T> call(Effect<Q> effect, Function<? super T, ? extends Q> request) {
+        return act(new Step.Call<>(effect.name(), request));
+    }
+
+    /** Calls an effect and adds its result to the saga's data. */
+    public <Q, R> StepBuilder<T> call(
+            Effect.WithResult<Q, R> effect,
+            Function<? super T, ? extends Q> request,
+            BiFunction<T, ? super R, T> update) {
+        result = success(effect.result(), update);
+        return act(new Step.Call<>(effect.name(), request));
+    }
+
+    private StepBuilder<T> act(Step.Action<T> next) {
+        action = once(action, next, "an event to publish or an effect to call");
+        return this;
+    }
+
+    /** Waits for an event whose subject is the saga's key; see {@link SagaDefinition#correlate}. */
+    public StepBuilder<T> completesOn(Class<?> event) {
+        return completesOn(event, (data, ignored) -> data);
+    }
+
+    /** Like {@link #completesOn(Class)}, and adds the event to the saga's data. */
+    public <E> StepBuilder<T> completesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
+        reply = once(reply, success(event, update), "an event that completes it");
+        return this;
+    }
+
+    private <E> Step.Success<T> success(Class<E> type, BiFunction<T, ? super E, T> update) {
+        return new Step.Success<>(type, (data, value) -> update.apply(data, type.cast(value)));
+    }
+
+    /** Fails the step on an event which means that the step had no effect. Call it once for each such event. */
+    public StepBuilder<T> failsOn(Class<?> event) {
+        return failsOn(event, ignored -> "%s failed: %s".formatted(name, event.getSimpleName()));
+    }
+
+    /** Like {@link #failsOn(Class)}, with the reason that is passed to {@link SagaDefinition#onFailure}. */
+    public <E> StepBuilder<T> failsOn(Class<E> event, Function<? super E, String> reason) {
+        failures.put(event, value -> reason.apply(event.cast(value)));
+        return this;
+    }
+
+    /**
+     * Sets how long each attempt of the step, and of its compensation, may take. It is required if either of them waits
+     * for a reply or calls an effect. Time in which the service cannot publish does not count.
+     *
+     * @param timeout from 1 ms to 3650 days
+     */
+    public StepBuilder<T> timeout(Duration timeout) {
+        Settings.between("The timeout of step " + name, timeout, Duration.ofMillis(1), LONGEST_TIMEOUT);
+        this.timeout = timeout;
+        return this;
+    }
+
+    /**
+     * Sets how often the step is repeated after a timeout or an exception. By default, an event is published once, and
+     * a call is retried twice, after 1 second each. An exception that is {@linkplain Retries#except excluded} counts as a
+     * refusal, so the call is not compensated.
+     */
+    public StepBuilder<T> retries(Retries retries) {
+        this.retries = retries;
+        return this;
+    }
+
+    /**
+     * Undoes the step by publishing an event. A compensation is also sent if the step's outcome is unknown, and can be
+     * sent more than once, so its receiver must accept it when there is nothing to undo.
+     */
+    public <E> StepBuilder<T> compensate(Class<E> type, Function<? super T, ? extends E> event) {
+        compensation = once(compensation, new Step.Publish<>(type, event), "a compensation");
+        return this;
+    }
+
+    /** Undoes the step by calling an effect. As with an event, there may be nothing to undo. */
+    public <Q> StepBuilder<T> compensate(Effect<Q> effect, Function<? super T, ? extends Q> request) {
+        compensation = once(compensation, new Step.Call<>(effect.name(), request), "a compensation");
+        return this;
+    }
+
+    /** Waits for an event that confirms the published compensation, and retries the compensation without it. */
+    public StepBuilder<T> compensatedOn(Class<?> event) {
+        confirmation = once(confirmation, event, "an event that confirms its compensation");
+        return this;
+    }
+
+    /** Sets how often the compensation is repeated before the saga is parked. The default is {@link Retries#DEFAULT}. */
+    public StepBuilder<T> compensationRetries(Retries retries) {
+        compensationRetries = retries;
+        return this;
+    }
+
+    /** States that the step leaves nothing to undo. Without it, the verifier reports a missing compensation. */
+    public StepBuilder<T> noCompensation() {
+        needsNoCompensation = true;
+        return this;
+    }
+
+    private <V> V once(@Nullable V present, V next, String what) {
+        require(present == null, "already has %s, and can have only one".formatted(what));
+        return Objects.requireNonNull(next, what);
+    }
+
+    Step<T> build() {
+        boolean isCall = action instanceof Step.Call<T>;
+        require(action != null || reply != null, "does nothing. Add publish(…), call(…) or completesOn(…)");
+        require(
+                !isCall || (reply == null && failures.isEmpty()),
+                "calls an effect, so it ends when the call does. Wait for the event in the next step");
+        require(reply != null || failures.isEmpty(), "can fail on an event but not complete. Add completesOn(…)");
+        require(
+                retries == null || (action != null && (isCall || reply != null)),
+                "has nothing to retry. Retries need call(…), or publish(…) with completesOn(…)");
+        require(compensation == null || !needsNoCompensation, "has both compensate(…) and noCompensation()");
+        require(
+                confirmation == null || compensation instanceof Step.Publish<T>,
+                "has compensatedOn(…), which needs a compensation that publishes an event");
+        var undo = compensation == null
+                ? null
+                : new Step.Compensation<>(
+                        compensation, confirmation, Objects.requireNonNullElse(compensationRetries, Retries.DEFAULT));
+        boolean undoWaits = undo != null && undo.waits();
+        require(
+                compensationRetries == null || undoWaits,
+                "has no compensation to retry. Retries need an effect, or an event with compensatedOn(…)");
+        require(
+                timeout != null || !(isCall || reply != null || undoWaits),
+                "could wait forever. Add a timeout, such as timeout(Duration.ofMinutes(5))");
+        return new Step<>(
+                name,
+                condition,
+                action,
+                isCall ? result : reply,
+                Collections.unmodifiableMap(new LinkedHashMap<>(failures)),
+                timeout,
+                Objects.requireNonNullElse(retries, isCall ? CALL_RETRIES : Retries.NONE),
+                undo,
+                needsNoCompensation || (action == null && undo == null));
+    }
+
+    private void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException("Step %s %s".formatted(name, otherwise));
+        }
+    }
+}

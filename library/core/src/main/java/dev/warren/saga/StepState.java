@@ -1,0 +1,96 @@
+package dev.warren.saga;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where one step of a saga instance stands.
+ *
+ * @param attempts how often the step's action was sent
+ * @param succeeded whether its success is known
+ * @param round how often its compensation was begun; a late success begins another round
+ * @param compensations how often its compensation was sent in this round
+ * @param sent whether an attempt is waiting for its answer; if not, {@code due} is the time of the next attempt
+ * @param due when the current attempt times out or the next one begins; null if the step is not waiting
+ * @param reply the event that arrived before the step began and will complete it
+ * @param problem the reason of an early refusal, or the last failure of the compensation
+ */
+@API(status = STABLE)
+public record StepState(
+        Status status,
+        int attempts,
+        boolean succeeded,
+        int round,
+        int compensations,
+        boolean sent,
+        @Nullable Instant due,
+        @Nullable Object reply,
+        @Nullable String problem) {
+
+    static final StepState PENDING = new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null);
+
+    /** The names are stored. */
+    public enum Status {
+        PENDING,
+        RUNNING,
+        COMPLETED,
+        SKIPPED,
+        /** The step was refused, so there is nothing to undo. */
+        FAILED,
+        /** The step may have taken effect, and waits for the compensation of later steps. */
+        TO_COMPENSATE,
+        COMPENSATING,
+        /** The compensation has no retries left. */
+        PARKED,
+        COMPENSATED,
+        /** The saga failed, and the step has no compensation. */
+        NOT_COMPENSATED;
+
+        /** Returns whether the saga is waiting in this step. */
+        public boolean isWaiting() {
+            return this == RUNNING || this == COMPENSATING || this == PARKED;
+        }
+    }
+
+    /** Returns this state with another status and no timer. */
+    StepState in(Status next) {
+        return new StepState(next, attempts, succeeded, round, compensations, false, null, reply, problem);
+    }
+
+    StepState attemptAt(Instant time) {
+        return new StepState(status, attempts, succeeded, round, compensations, false, time, reply, problem);
+    }
+
+    /** Counts an attempt of the action or, while the step is being compensated, of the compensation. */
+    StepState sentUntil(@Nullable Instant timeout) {
+        return status == Status.RUNNING
+                ? new StepState(status, attempts + 1, succeeded, round, compensations, true, timeout, reply, problem)
+                : new StepState(status, attempts, succeeded, round, compensations + 1, true, timeout, reply, problem);
+    }
+
+    StepState withSuccess() {
+        return new StepState(status, attempts, true, round, compensations, sent, due, null, null);
+    }
+
+    StepState nextRound() {
+        return new StepState(Status.COMPENSATING, attempts, succeeded, round + 1, 0, false, null, null, null);
+    }
+
+    StepState withReply(Object early) {
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, early, null);
+    }
+
+    StepState withProblem(@Nullable String text) {
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, text);
+    }
+
+    StepState postponed(Duration by) {
+        return due == null
+                ? this
+                : new StepState(status, attempts, succeeded, round, compensations, sent, due.plus(by), reply, problem);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.warren.saga.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Writes a saga's data as JSON, and reads the JSON of this and earlier releases. */
+record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consumer<ObjectNode>> migrations) {
+
+    /** Keeps decimals exactly as they are written. */
+    static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
+
+    private static final String ADVICE = "Convert it with migrateData(…)";
+
+    int version() {
+        return migrations.isEmpty() ? 1 : migrations.lastKey();
+    }
+
+    String write(Object value) {
+        try {
+            return codec.write(value);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be written as JSON: %s"
+                            .formatted(value.getClass().getName(), reason(e)),
+                    e);
+        }
+    }
+
+    T read(String json, int version) {
+        return read(migrate(json, version), type);
+    }
+
+    <V> V read(String json, Class<V> as) {
+        try {
+            return Objects.requireNonNull(codec.read(json, as), "the JSON is null");
+        } catch (IOException | RuntimeException e) {
+            throw new UnreadableStateException(
+                    "has data that cannot be read as %s (%s). %s".formatted(as.getName(), reason(e), ADVICE));
+        }
+    }
+
+    private String migrate(String json, int version) {
+        if (version == version()) {
+            return json;
+        }
+        if (version > version()) {
+            throw new UnreadableStateException(
+                    "has data of version %s, but this release reads only up to version %s. Deploy a newer release"
+                            .formatted(version, version()));
+        }
+        JsonNode tree = parse(json);
+        migrations.tailMap(version, false).forEach((next, migration) -> {
+            try {
+                migration.accept((ObjectNode) tree);
+            } catch (RuntimeException e) {
+                throw new UnreadableStateException("has data for which the migration to version %s throws %s"
+                        .formatted(next, e.getClass().getName()));
+            }
+        });
+        return tree.toString();
+    }
+
+    /** Mappers ignore unknown fields, so a renamed field would be read without an error and lose its value. */
+    void requireNoLoss(String json, int version) {
+        String migrated = migrate(json, version);
+        String rewritten = write(read(migrated, type));
+        if (!rewritten.equals(migrated)) {
+            requireNoLoss(parse(migrated), parse(rewritten));
+        }
+    }
+
+    private void requireNoLoss(JsonNode stored, JsonNode rewritten) {
+        for (int i = 0; stored.isArray() && i < Math.min(stored.size(), rewritten.size()); i++) {
+            requireNoLoss(stored.get(i), rewritten.get(i));
+        }
+        for (var field : stored.properties()) {
+            if (rewritten.has(field.getKey())) {
+                requireNoLoss(field.getValue(), rewritten.get(field.getKey()));
+            } else if (!field.getValue().isNull()) {
+                throw new UnreadableStateException("has the field \"%s\", which %s no longer has. %s"
+                        .formatted(field.getKey(), type.getName(), ADVICE));
+            }
+        }
+    }
+
+    static JsonNode parse(String json) {
+        try {
+            return JSON.readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new UnreadableStateException("is not stored as valid JSON");
+        }
+    }
+
+    /** Jackson's messages quote the data, which may be personal. */
+    private static String reason(Exception e) {
+        return e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()
+                ? "%s at the field \"%s\""
+                        .formatted(
+                                e.getClass().getSimpleName(),
+                                mapping.getPath().getFirst().getFieldName())
+                : e.getClass().getSimpleName();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.warren.saga.store;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Decider;
+import dev.warren.saga.DeciderDefinition;
+import dev.warren.saga.SagaStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** A saga that is written as a decider. Its whole state is the column {@code data}. */
+@API(status = INTERNAL)
+public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
+
+    private final DeciderDefinition.Model<S, I, F> model;
+    private final DataFormat<S> format;
+
+    public DeciderProgram(DeciderDefinition.Model<S, I, F> model, JsonCodec codec) {
+        this.model = model;
+        format = new DataFormat<>(codec, model.type(), model.dataMigrations());
+    }
+
+    @Override
+    public String name() {
+        return model.name();
+    }
+
+    @Override
+    public Decider<?, S, I, F> decider() {
+        return model.decider();
+    }
+
+    @Override
+    public SagaStatus status(S state) {
+        return step(state) == null ? SagaStatus.COMPLETED : SagaStatus.RUNNING;
+    }
+
+    @Override
+    public @Nullable String step(S state) {
+        return model.step().apply(state);
+    }
+
+    @Override
+    public @Nullable Instant deadline(S state) {
+        return model.deadline().apply(state);
+    }
+
+    @Override
+    public I onDeadline(String key, S state) {
+        return Objects.requireNonNull(model.onDeadline()).apply(state);
+    }
+
+    @Override
+    public Duration retention() {
+        return model.retention();
+    }
+
+    @Override
+    public Columns write(S state) {
+        return new Columns(format.write(state), "{\"version\":" + format.version() + "}");
+    }
+
+    @Override
+    public S read(Columns columns) {
+        return format.read(data(columns), version(columns));
+    }
+
+    @Override
+    public void requireNoLoss(Columns columns) {
+        format.requireNoLoss(data(columns), version(columns));
+    }
+
+    private static String data(Columns columns) {
+        return Objects.requireNonNullElse(columns.data(), "null");
+    }
+
+    private static int version(Columns columns) {
+        return StateFormat.version(DataFormat.parse(columns.progress()));
+    }
+
+    @Override
+    public Optional<I> perform(String key, F effect, Instant now) {
+        if (model.effects() == null) {
+            throw new IllegalStateException("Saga %s requested the effect %s. Add effects(…) to its definition"
+                    .formatted(name(), describeEffect(effect)));
+        }
+        return Optional.of(model.effects().perform(effect));
+    }
+}

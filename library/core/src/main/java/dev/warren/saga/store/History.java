@@ -1,0 +1,48 @@
+package dev.warren.saga.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The format of the column {@code history}: one JSON array per line. */
+final class History {
+
+    /** The number of characters that are kept. */
+    static final int LONGEST = 32_000;
+
+    private History() {}
+
+    static String write(List<SagaInstance.HistoryEntry> entries) {
+        var text = new StringBuilder();
+        for (var entry : entries) {
+            var line = DataFormat.JSON
+                    .createArrayNode()
+                    .add(entry.at().toEpochMilli())
+                    .add(entry.input())
+                    .add(entry.status().name())
+                    .add(entry.step());
+            entry.actions().forEach(line::add);
+            text.append('\n').append(line);
+        }
+        return text.toString();
+    }
+
+    static List<SagaInstance.HistoryEntry> read(String text) {
+        // What precedes the first line break is empty, or the rest of an entry that was cut.
+        return text.lines().skip(1).map(DataFormat::parse).map(History::entry).toList();
+    }
+
+    private static SagaInstance.HistoryEntry entry(JsonNode line) {
+        return new SagaInstance.HistoryEntry(
+                Instant.ofEpochMilli(line.get(0).asLong()),
+                line.get(1).asText(),
+                SagaStatus.valueOf(line.get(2).asText()),
+                line.get(3).textValue(),
+                IntStream.range(4, line.size())
+                        .mapToObj(i -> line.get(i).asText())
+                        .toList());
+    }
+}

@@ -1,0 +1,103 @@
+package dev.warren.saga.store;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apiguardian.api.API;
+
+/**
+ * Checks that this release can continue every active instance in the database. It reads each of them once.
+ *
+ * @param abandoned the names of sagas whose instances the release leaves behind on purpose
+ */
+@API(status = INTERNAL)
+public record ReleaseCheck(Programs programs, Set<String> abandoned) {
+
+    private static final int ROWS_AT_ONCE = 1_000;
+    private static final int MOST_PROBLEMS = 20;
+
+    private static final String ACTIVE =
+            "select %s from warren_sagas where step is not null and saga <> all(?)".formatted(SagaTable.COLUMNS);
+
+    private static final String WAKE = """
+            update warren_sagas set deadline = least(deadline, ?)
+            where step is not null and saga = ? and status = ? and step = ?""";
+
+    /** Instances whose stored step differs from the step that this release derives from their state. */
+    private record Moved(String saga, String status, String step) {}
+
+    /** Returns the problems, each with its number of instances. It changes nothing, and needs no tables. */
+    public List<String> problems(Connection transaction) throws SQLException {
+        return problems(transaction, new HashSet<>());
+    }
+
+    /** Like {@link #problems}. If there are none, it wakes the instances whose step was renamed or removed. */
+    public List<String> beforeStart(Connection transaction, Instant now) throws SQLException {
+        var moved = new HashSet<Moved>();
+        var problems = problems(transaction, moved);
+        if (problems.isEmpty()) {
+            for (Moved group : moved) {
+                Sql.update(transaction, WAKE, now, group.saga(), group.status(), group.step());
+            }
+        }
+        return problems;
+    }
+
+    private List<String> problems(Connection transaction, Set<Moved> moved) throws SQLException {
+        String exists = "select to_regclass('warren_sagas') is not null as exists";
+        if (!Sql.select(transaction, exists, row -> row.flag("exists")).getFirst()) {
+            return List.of();
+        }
+        var counts = new TreeMap<Map.Entry<String, String>, Long>(
+                Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
+        try (var statement = transaction.prepareStatement(ACTIVE)) {
+            statement.setArray(1, transaction.createArrayOf("text", abandoned.toArray()));
+            statement.setFetchSize(ROWS_AT_ONCE);
+            try (var rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    var row = new Row(rows);
+                    String saga = row.text("saga");
+                    problem(saga, row, moved).ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
+                }
+            }
+        }
+        return counts.entrySet().stream()
+                .limit(MOST_PROBLEMS)
+                .map(it -> "Saga %s has %s which %s"
+                        .formatted(
+                                it.getKey().getKey(),
+                                it.getValue() == 1
+                                        ? "1 active instance,"
+                                        : it.getValue() + " active instances, each of",
+                                it.getKey().getValue()))
+                .toList();
+    }
+
+    private Optional<String> problem(String saga, Row row, Set<Moved> moved) throws SQLException {
+        if (!programs.names().contains(saga)) {
+            return Optional.of("would never end, because the service no longer has this saga."
+                    + " Add it again, or call removedSaga(\"%s\") on the builder".formatted(saga));
+        }
+        var program = programs.get(saga);
+        var columns = SagaTable.columns(row);
+        try {
+            if (!row.text("step").equals(program.step(program.read(columns)))) {
+                moved.add(new Moved(saga, row.text("status"), row.text("step")));
+            }
+            program.requireNoLoss(columns);
+            return Optional.empty();
+        } catch (UnreadableStateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.warren.saga.store;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Subjects;
+import dev.warren.saga.SagaStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Loads and stores the instances of all sagas. The caller owns the transaction. Thread-safe. */
+@API(status = INTERNAL)
+public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
+
+    static final String COLUMNS = "saga, key, status, step, since, deadline, data, progress";
+
+    /**
+     * One index lookup per key. A join could be planned as a scan while the table is small, and stay so as it grows.
+     * The keys are sorted, so all instances lock rows in the same order.
+     */
+    private static final String BY_KEYS = """
+            select found.* from unnest(?::text[], ?::text[]) as wanted (saga, key), lateral (
+                select %s from warren_sagas where saga = wanted.saga and key = wanted.key %s) as found""";
+
+    private static final String LOAD = BY_KEYS.formatted(COLUMNS, "for update");
+    private static final String TRACES = BY_KEYS.formatted("saga, key, trace", "limit 1");
+
+    private static final String INSERT = """
+            insert into warren_sagas (
+                saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)
+            select saga, key, status, step, since::timestamptz, deadline::timestamptz, expires_at::timestamptz,
+                subject::uuid, data::json, progress::json, trace, history
+            from unnest(%s) as new (
+                saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)""".formatted(String.join(", ", Collections.nCopies(12, "?::text[]")));
+
+    /** The rows exist and are locked, so this is an update that always uses the primary key. */
+    private static final String UPDATE = INSERT + """
+
+            on conflict (saga, key) do update set
+                status = excluded.status, step = excluded.step, since = excluded.since, deadline = excluded.deadline,
+                expires_at = case when warren_sagas.erased and excluded.expires_at is not null
+                    then excluded.since else excluded.expires_at end,
+                subject = excluded.subject, data = excluded.data, progress = excluded.progress, trace = excluded.trace,
+                history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
+
+    private static final String DUE =
+            "select saga, key from warren_sagas where deadline <= ? and saga = any(?) order by deadline limit ?";
+
+    private final Programs programs;
+    private final SagaMeters meters;
+
+    public SagaTable(Programs programs, MeterRegistry meters) {
+        this.programs = programs;
+        this.meters = new SagaMeters(programs.names(), meters);
+    }
+
+    @Override
+    public Map<SagaKey, StoredSaga> load(Connection transaction, Collection<Command> commands) throws SQLException {
+        var loaded = new HashMap<SagaKey, StoredSaga>();
+        select(transaction, LOAD, commands, row -> read(programs, row)).forEach(it -> loaded.put(it.key(), it));
+        return loaded;
+    }
+
+    private static <T> List<T> select(
+            Connection connection, String sql, Collection<Command> commands, Sql.Reader<T> reader) throws SQLException {
+        var keys = commands.stream().map(Command::key).distinct().sorted().toList();
+        return Sql.select(
+                connection, sql, reader, Sql.array("text", keys, SagaKey::saga), Sql.array("text", keys, SagaKey::key));
+    }
+
+    /** Reads the {@link #COLUMNS}. An unreadable state fails only the inputs of its instance, not the whole batch. */
+    static StoredSaga read(Programs programs, Row row) throws SQLException {
+        SagaKey key = key(row);
+        var program = programs.get(key.saga());
+        Instant deadline = row.time("deadline");
+        Object state;
+        try {
+            state = program.read(columns(row));
+            Instant own = program.deadline(state);
+            if (own != null && deadline != null && deadline.isAfter(own)) {
+                state = program.postpone(state, Duration.between(own, deadline));
+            }
+        } catch (UnreadableStateException e) {
+            state = e;
+        }
+        return new StoredSaga(
+                key,
+                state,
+                row.constant(SagaStatus.class, "status"),
+                row.text("step"),
+                row.time("since"),
+                deadline,
+                List.of());
+    }
+
+    static Program.Columns columns(Row row) throws SQLException {
+        return new Program.Columns(row.text("data"), row.text("progress"));
+    }
+
+    private static SagaKey key(Row row) throws SQLException {
+        return new SagaKey(row.text("saga"), row.text("key"));
+    }
+
+    @Override
+    public void save(Connection transaction, Collection<Change<StoredSaga>> changes) throws SQLException {
+        var byNovelty = changes.stream().collect(Collectors.partitioningBy(it -> it.before() == null));
+        write(transaction, INSERT, byNovelty.getOrDefault(true, List.of()));
+        write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
+    }
+
+    /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
+    boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
+        return write(transaction, INSERT + " on conflict do nothing", List.of(change)) == 1;
+    }
+
+    private int write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
+        if (changes.isEmpty()) {
+            return 0;
+        }
+        var rows = changes.stream().map(this::values).toList();
+        Object[] arrays = IntStream.range(0, rows.getFirst().size())
+                .mapToObj(column -> new Sql.Values(
+                        "text",
+                        rows.stream()
+                                .map(row -> Objects.toString(row.get(column), null))
+                                .toArray(String[]::new)))
+                .toArray();
+        return Sql.update(transaction, sql, arrays);
+    }
+
+    private List<@Nullable Object> values(Change<StoredSaga> change) {
+        StoredSaga saga = change.after();
+        var program = programs.get(saga.key().saga());
+        Program.Columns columns = program.write(saga.state());
+        Object person = program.person(saga.state());
+        return Arrays.<@Nullable Object>asList(
+                saga.key().saga(),
+                saga.key().key(),
+                saga.status(),
+                saga.step(),
+                saga.since(),
+                saga.deadline(),
+                saga.status().isActive() ? null : saga.since().plus(program.retention()),
+                person == null ? saga.key().subject() : Subjects.id(person),
+                columns.data(),
+                columns.progress(),
+                change.step(),
+                History.write(saga.newHistory()));
+    }
+
+    @Override
+    public List<Command> due(Connection connection, Instant now, int limit) throws SQLException {
+        meters.countParked(connection);
+        var names = new Sql.Values("text", programs.names().toArray());
+        return Sql.select(connection, DUE, row -> new Command.SagaDeadline(key(row)), now, names, limit);
+    }
+
+    @Override
+    public Map<Command, String> steps(Connection connection, Collection<Command> due) throws SQLException {
+        var traces = new HashMap<Command, String>();
+        select(connection, TRACES, due, row -> Map.entry(key(row), Optional.ofNullable(row.text("trace"))))
+                .forEach(it ->
+                        it.getValue().ifPresent(trace -> traces.put(new Command.SagaDeadline(it.getKey()), trace)));
+        return traces;
+    }
+
+    @Override
+    public void postpone(Connection transaction, Duration by) throws SQLException {
+        Sql.update(
+                transaction,
+                "update warren_sagas set deadline = deadline + ? * interval '1 millisecond' where deadline is not null",
+                by.toMillis());
+    }
+
+    @Override
+    public void committed(Collection<Change<StoredSaga>> changes) {
+        changes.forEach(meters::count);
+    }
+}

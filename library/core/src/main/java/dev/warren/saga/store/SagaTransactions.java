@@ -1,0 +1,100 @@
+package dev.warren.saga.store;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Traces;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Changes one instance in a transaction of the application, instead of in a batch of the engine. Thread-safe. */
+@API(status = INTERNAL)
+public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outgoing) {
+
+    private static final String HAS_STARTED =
+            "select from warren_sagas where saga = ? and key = ? and status <> 'NOT_STARTED'";
+
+    /** Takes what a change leaves to the engine. */
+    public interface Outgoing {
+
+        /** Stores an event in the outbox, and relays it after the commit. */
+        void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException;
+
+        /** Makes an idle engine look for deadlines, because the change may have scheduled a call. */
+        void expectDeadline();
+    }
+
+    /** Returns false if the instance has already started. It is not locked then, so the engine does not wait. */
+    public boolean start(Connection transaction, Command start) throws SQLException {
+        requireTransaction(transaction, start);
+        SagaKey key = start.key();
+        if (store(transaction, null, start).orElse(false)) {
+            return true;
+        }
+        return Sql.select(transaction, HAS_STARTED, row -> true, key.saga(), key.key())
+                        .isEmpty()
+                && apply(transaction, start);
+    }
+
+    /**
+     * Returns whether the command changed the instance.
+     *
+     * @throws NonRetryableException if the saga rejects the command
+     */
+    public boolean apply(Connection transaction, Command command) throws SQLException {
+        requireTransaction(transaction, command);
+        while (true) {
+            var changed = store(transaction, lock(transaction, command), command);
+            if (changed.isPresent()) {
+                return changed.get();
+            }
+        }
+    }
+
+    /** Returns the command's instance, or null if there is none. */
+    public @Nullable StoredSaga lock(Connection transaction, Command command) throws SQLException {
+        return table.load(transaction, List.of(command)).get(command.key());
+    }
+
+    /** Returns empty if another transaction has inserted the instance first. */
+    private Optional<Boolean> store(Connection transaction, @Nullable StoredSaga before, Command command)
+            throws SQLException {
+        Instant now = engine.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+        return switch (engine.decide(before, command, now, false)) {
+            case Decision.Ignored<StoredSaga, ?> ignored -> Optional.of(false);
+            case Decision.Contradiction<StoredSaga, ?> rejected -> throw new NonRetryableException(rejected.reason());
+            case Decision.Decided<StoredSaga, ?> decided -> {
+                var change = new States.Change<>(before, decided.state(), Traces.stored(Traces.next(Traces.current())));
+                if (before != null) {
+                    table.save(transaction, List.of(change));
+                } else if (!table.insertIfAbsent(transaction, change)) {
+                    yield Optional.empty();
+                }
+                for (PublishedEvent event : decided.published()) {
+                    outgoing.publish(transaction, command.key(), event);
+                }
+                outgoing.expectDeadline();
+                yield Optional.of(true);
+            }
+        };
+    }
+
+    private static void requireTransaction(Connection connection, Command command) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException(
+                    ("Saga %s must be changed in a transaction, but the connection is in auto-commit mode. Call"
+                                    + " setAutoCommit(false) first")
+                            .formatted(command.key().saga()));
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.warren.saga.store;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaStatus;
+import java.time.Instant;
+import java.util.List;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code warren_sagas} during a transaction.
+ *
+ * @param state the state of the saga's decider, or an {@link UnreadableStateException}
+ * @param deadline can be later than the state's own, after an outage
+ * @param newHistory the entries that are not stored yet
+ */
+@API(status = INTERNAL)
+public record StoredSaga(
+        SagaKey key,
+        Object state,
+        SagaStatus status,
+        @Nullable String step,
+        Instant since,
+        @Nullable Instant deadline,
+        List<SagaInstance.HistoryEntry> newHistory) {}
