@@ -1,6 +1,7 @@
 package dev.warren.notifications;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Warren;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Commands;
@@ -22,12 +23,9 @@ final class NotificationMessaging {
     @Context
     Commands<NotificationInput, Recipient> commands(
             Messaging messaging, RecipientStates states, NotificationChannel channel, NotificationSettings settings) {
-        return messaging.serve(
-                NotificationService.PARTICIPANT,
-                EventContract.PERSONAL,
-                new NotificationDecider(settings.channel(), settings.addressDeadline()),
-                states,
-                channel);
+        return Warren.service(NotificationService.PARTICIPANT, EventContract.PERSONAL, messaging)
+                .start(new NotificationDecider(settings.channel(), settings.addressDeadline()), states, channel)
+                .commands();
     }
 
     /** Bodies over HTTP speak of money as events do. */

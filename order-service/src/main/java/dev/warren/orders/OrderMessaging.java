@@ -1,6 +1,8 @@
 package dev.warren.orders;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Saga;
+import dev.warren.Warren;
 import dev.warren.edge.settings.LiveSettings;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
@@ -24,16 +26,20 @@ import jakarta.inject.Singleton;
 final class OrderMessaging {
 
     @Context
-    Commands<OrderInput, Order> commands(
-            Messaging messaging, Deadlines deadlines, OrderStates states, LiveSettings live) {
-        return messaging.serve(
-                OrderService.PARTICIPANT, EventContract.IMPERSONAL, new OrderSaga(live.follow(deadlines)), states);
+    Saga<OrderInput, Order> saga(Messaging messaging, Deadlines deadlines, OrderStates states, LiveSettings live) {
+        return Warren.service(OrderService.PARTICIPANT, EventContract.IMPERSONAL, messaging)
+                .requestFormats(new Formats(ContractModule.forEvents()))
+                .start(new OrderSaga(live.follow(deadlines)), states);
     }
 
-    /** @param served brings the connections */
     @Context
-    Requests requests(Messaging messaging, Commands<OrderInput, Order> served) {
-        return messaging.requests(new Formats(ContractModule.forEvents()));
+    Commands<OrderInput, Order> commands(Saga<OrderInput, Order> saga) {
+        return saga.commands();
+    }
+
+    @Context
+    Requests requests(Saga<OrderInput, Order> saga) {
+        return saga.warren().requests();
     }
 
     /** Payment-service's setting. */

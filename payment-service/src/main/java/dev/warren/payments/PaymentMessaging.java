@@ -1,6 +1,7 @@
 package dev.warren.payments;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Warren;
 import dev.warren.edge.problem.Ids;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
@@ -39,17 +40,12 @@ final class PaymentMessaging {
             ProviderTerms terms,
             Payments payments,
             Clock clock) {
-        var commands = messaging.serve(
-                PaymentService.PARTICIPANT,
-                EventContract.IMPERSONAL,
-                new PaymentDecider(terms),
-                states,
-                new ProviderCalls(provider, clock));
-        messaging.answer(
-                new Formats(ContractModule.forEvents()),
-                List.of(new Answer<>(
-                        EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))));
-        return commands;
+        return Warren.service(PaymentService.PARTICIPANT, EventContract.IMPERSONAL, messaging)
+                .requestFormats(new Formats(ContractModule.forEvents()))
+                .answers(List.of(new Answer<>(
+                        EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))))
+                .start(new PaymentDecider(terms), states, new ProviderCalls(provider, clock))
+                .commands();
     }
 
     private static Search.Hits orders(Payments payments, String text) throws SQLException {

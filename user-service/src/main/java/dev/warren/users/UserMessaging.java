@@ -1,6 +1,7 @@
 package dev.warren.users;
 
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Warren;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Commands;
@@ -21,9 +22,11 @@ final class UserMessaging {
 
     @Context
     Commands<UserInput, Account> commands(Messaging messaging, AccountStates states, LookingUp lookingUp) {
-        var commands = messaging.serve(UserService.PARTICIPANT, EventContract.PERSONAL, new CreditDecider(), states);
-        messaging.answer(new Formats(ContractModule.forEvents()), lookingUp.answers());
-        return commands;
+        return Warren.service(UserService.PARTICIPANT, EventContract.PERSONAL, messaging)
+                .requestFormats(new Formats(ContractModule.forEvents()))
+                .answers(lookingUp.answers())
+                .start(new CreditDecider(), states)
+                .commands();
     }
 
     /** Serializes money in HTTP bodies in the same format as in events. */
