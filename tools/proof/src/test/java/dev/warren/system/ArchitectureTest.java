@@ -72,7 +72,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_runtime_knows_no_framework = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.simulation..")
+            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.simulation..")
             .and()
             .resideOutsideOfPackages("dev.warren.messaging.beans..", "dev.warren.messaging.settings..")
             .should()

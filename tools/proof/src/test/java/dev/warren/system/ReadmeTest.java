@@ -21,7 +21,8 @@ class ReadmeTest {
         "docs/library/quickstart.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
         "docs/library/requests.md, library/extras/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
-        "docs/library/sagas.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
+        "docs/library/sagas.md, library/core/src/test/java/dev/warren/saga/Trips.java",
+        "docs/library/deciders.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/library/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })
     void a_service_in_the_manual_is_one_that_is_compiled(String page, String source) throws IOException {
