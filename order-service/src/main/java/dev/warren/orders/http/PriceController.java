@@ -4,6 +4,7 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.orders.prices.Price;
 import dev.warren.orders.prices.Prices;
@@ -63,14 +64,18 @@ class PriceController {
             @NotNull(message = OrderRequest.PRESENT)
             List<@NotNull(message = OrderRequest.PRESENT) @Valid NewPrice> prices) {}
 
-    /** Lists past, current and future prices, in the order in which they were set. */
+    /**
+     * Lists prices in the order in which they were set. Customers get the current prices; support and operators also
+     * get past and future ones.
+     */
     @Get
-    @Secured({Roles.SUPPORT, Roles.OPERATOR})
+    @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
     Page<Price> prices(
             @Nullable @QueryValue @Pattern(regexp = OrderRequest.SKU, message = OrderRequest.SKU_RULE) String sku,
-            PageRequest page)
+            PageRequest page,
+            Caller caller)
             throws SQLException {
-        return prices.page(sku, page);
+        return prices.page(sku, caller.only().isPresent(), page);
     }
 
     /** Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change. */

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,10 @@ public record Price(
         Money price,
         @Nullable Instant from,
         @Nullable Instant until) {
+    /** The earliest value of {@code from} and {@code until}. */
+    public static final Instant EARLIEST = Instant.parse("1900-01-01T00:00:00Z");
+
     private static final Instant END = Instant.parse("9999-12-31T23:59:59.999Z");
-    private static final Instant BEGINNING = Instant.parse("1899-01-01T00:00:00Z");
 
     /** What keeps these from being a list, in words. */
     public static Optional<String> contradiction(List<Price> prices) {
@@ -46,8 +47,14 @@ public record Price(
     /** @throws IllegalArgumentException if no order could hold it */
     public Price {
         price = new OrderItem(sku, 1, price).unitPrice();
-        if (Stream.of(from, until).anyMatch(it -> it != null && (it.isBefore(BEGINNING) || it.isAfter(END)))) {
-            throw new IllegalArgumentException("from and until must be in the years 1900 to 9999");
+        requireSupportedYear("from", from);
+        requireSupportedYear("until", until);
+    }
+
+    private static void requireSupportedYear(String field, @Nullable Instant time) {
+        if (time != null && (time.isBefore(EARLIEST) || time.isAfter(END))) {
+            throw new IllegalArgumentException(
+                    "%s must be in the years 1900 to 9999 but was %s".formatted(field, time));
         }
     }
 
@@ -60,7 +67,7 @@ public record Price(
     }
 
     private Instant begins() {
-        return from == null ? BEGINNING : from;
+        return from == null ? EARLIEST : from;
     }
 
     private Instant ends() {

@@ -9,6 +9,8 @@ import dev.warren.messaging.database.Table;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -26,8 +28,8 @@ public final class Prices {
                     new Price(
                             row.text("sku"),
                             Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")),
-                            row.time("valid_from"),
-                            row.time("valid_until"))),
+                            notBefore(Price.EARLIEST, row.time("valid_from")),
+                            notBefore(Price.EARLIEST.plusSeconds(1), row.time("valid_until")))),
             Table.fixed("id", "uuid", Stored::id),
             Table.fixed("sku", "text", it -> it.price().sku()),
             Table.fixed(
@@ -37,6 +39,8 @@ public final class Prices {
             Table.fixed("amount_minor", "bigint", it -> it.price().price().getAmountMinorLong()),
             Table.fixed("valid_from", "timestamptz", it -> it.price().from()),
             Table.fixed("valid_until", "timestamptz", it -> it.price().until()));
+
+    private static final String IN_EFFECT = "tstzrange(valid_from, valid_until) @> ?::timestamptz";
 
     private record Stored(UUID id, Price price) {}
 
@@ -50,6 +54,11 @@ public final class Prices {
         this.clock = clock;
     }
 
+    /** The table can contain times in 1899, which a {@link Price} cannot. Moving them to 1900 affects no order. */
+    private static @Nullable Instant notBefore(Instant earliest, @Nullable Instant time) {
+        return time != null && time.isBefore(Price.EARLIEST) ? earliest : time;
+    }
+
     public boolean exist() throws SQLException {
         return !TABLE.select(database, "true limit 1").isEmpty();
     }
@@ -57,22 +66,29 @@ public final class Prices {
     /** What these cost now, in every currency. */
     public List<Price> current(List<String> skus) throws SQLException {
         return TABLE
-                .select(
-                        database,
-                        "sku = any(?) and tstzrange(valid_from, valid_until) @> ?::timestamptz",
-                        Sql.array("text", skus, it -> it),
-                        clock.instant())
+                .select(database, "sku = any(?) and " + IN_EFFECT, Sql.array("text", skus, it -> it), clock.instant())
                 .stream()
                 .map(Stored::price)
                 .toList();
     }
 
-    /** @param sku null for all */
-    public Page<Price> page(@Nullable String sku, PageRequest page) throws SQLException {
-        UUID after = page.after().orElse(new UUID(0, 0));
-        var rows = sku == null
-                ? TABLE.select(database, "id > ? order by id limit ?", after, page.limit() + 1)
-                : TABLE.select(database, "sku = ? and id > ? order by id limit ?", sku, after, page.limit() + 1);
+    /**
+     * @param sku null for all
+     * @param currentOnly whether to omit past and future prices
+     */
+    public Page<Price> page(@Nullable String sku, boolean currentOnly, PageRequest page) throws SQLException {
+        String condition = "id > ?";
+        var values = new ArrayList<Object>(List.of(page.after().orElse(new UUID(0, 0))));
+        if (sku != null) {
+            condition += " and sku = ?";
+            values.add(sku);
+        }
+        if (currentOnly) {
+            condition += " and " + IN_EFFECT;
+            values.add(clock.instant());
+        }
+        values.add(page.limit() + 1);
+        var rows = TABLE.select(database, condition + " order by id limit ?", values.toArray());
         return Page.of(rows, page, Stored::id).map(Stored::price);
     }
 

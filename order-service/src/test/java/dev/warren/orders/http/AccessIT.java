@@ -16,6 +16,7 @@ import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.RunningOrderService;
 import dev.warren.orders.feed.FeedClient;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -62,7 +63,8 @@ class AccessIT {
                                     .andSupport()
                                     .operators("POST /orders/waiting/resend?cause=BANK", "")
                                     .andSupport()
-                                    .operators("GET /prices", null)
+                                    // The matrix's row for an operation that every token may call.
+                                    .socket("GET /prices")
                                     .andSupport()
                                     .operators("POST /prices", "{}")
                                     .operators("DELETE /prices?sku=TEA", "")
@@ -87,6 +89,32 @@ class AccessIT {
                                     .violations(service.routes()))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void a_customer_reads_the_current_prices_and_support_reads_all() {
+        String[] operator = {"Authorization", "Bearer " + TestTokens.operator()};
+        service.post("/prices", """
+                {"prices": [
+                  {"sku": "JAM", "price": {"amount": "3.00", "currency": "EUR"}, "until": "2001-01-01T00:00:00Z"},
+                  {"sku": "JAM", "price": {"amount": "4.00", "currency": "EUR"},
+                   "from": "2001-01-01T00:00:00Z", "until": "2999-01-01T00:00:00Z"},
+                  {"sku": "JAM", "price": {"amount": "5.00", "currency": "EUR"}, "from": "2999-01-01T00:00:00Z"}]}""", operator);
+        try {
+            assertThat(amounts("/prices", TestTokens.customer(ADA))).containsExactly("4.00");
+            assertThat(amounts("/prices?sku=JAM&limit=1", TestTokens.customer(ADA)))
+                    .containsExactly("4.00");
+            assertThat(amounts("/prices", TestTokens.support())).containsExactly("3.00", "4.00", "5.00");
+        } finally {
+            service.client().send("DELETE", "/prices?sku=JAM", "", operator);
+        }
+    }
+
+    private List<String> amounts(String path, String token) {
+        return service.client()
+                .get(path, "Authorization", "Bearer " + token)
+                .json(200)
+                .findValuesAsText("amount");
     }
 
     @Test
