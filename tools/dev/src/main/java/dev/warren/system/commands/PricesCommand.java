@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -30,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The price list of the running system, as a file for spreadsheets. */
-@Command(name = "prices", description = "Import or export the price list as CSV.", subcommands = HelpCommand.class)
+@Command(name = "prices", description = "Import or export the price list.", subcommands = HelpCommand.class)
 public final class PricesCommand extends WritingCommand {
     /** So many of the longest prices fit into a request. */
     private static final int AT_ONCE = 60;
@@ -54,19 +55,26 @@ public final class PricesCommand extends WritingCommand {
 
     @Command(
             name = "import",
-            description = "Import prices from a CSV file. If the file contains an error, nothing is imported.")
+            description = "Import prices from a CSV or .xlsx file. If the file contains an error, nothing is imported.")
     int load(
             @Mixin Which which,
             @Parameters(
                             paramLabel = "FILE",
-                            description = "A CSV file with the columns sku, currency and amount, and optionally"
-                                    + " from and until.")
+                            description =
+                                    "A CSV or .xlsx file with the columns sku, currency and amount, and optionally"
+                                            + " from and until.")
                     Path file,
             @Option(names = "--dry-run", description = "Print the parsed prices without importing them.") boolean dry,
             @Option(names = "--remove-others", description = "Remove the prices of all SKUs that are not in the file.")
-                    boolean alone)
+                    boolean alone,
+            @Option(
+                            names = "--ignore-column",
+                            paramLabel = "HEADING",
+                            description = "Ignore this column, even if it looks like dates or prices. Repeatable.")
+                    @Nullable
+                    List<String> ignored)
             throws IOException {
-        List<Price> prices = new PriceFile(zone).read(file);
+        List<Price> prices = new PriceFile(zone, ignored == null ? List.of() : ignored, err()::println).read(file);
         if (dry) {
             new PriceFile(zone).write(prices, out());
             return 0;

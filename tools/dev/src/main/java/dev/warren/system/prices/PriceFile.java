@@ -2,187 +2,118 @@ package dev.warren.system.prices;
 
 import dev.warren.local.LocalException;
 import dev.warren.orders.prices.Price;
-import dev.warren.system.text.TextFile;
-import java.io.ByteArrayInputStream;
+import dev.warren.system.prices.Amounts.Written;
+import dev.warren.system.prices.Heading.Field;
+import dev.warren.system.prices.Table.Row;
+import java.io.Flushable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
-import org.jspecify.annotations.Nullable;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 
 /**
- * Prices as CSV: in UTF-8, UTF-16 or Windows-1252; with commas, semicolons, tabs or bars; the columns in any order and case, beside others and
- * below a title. What could mean two things is refused.
+ * Reads prices from a CSV or .xlsx file, and writes them as CSV. A file with an ambiguous value is refused.
  *
- * @param zone where its days begin and end; the day {@code until} is the last on which a price holds
+ * @param zone the time zone of the file's days; the day {@code until} is the last on which a price applies
+ * @param ignoredColumns the headings of columns to ignore, even if they look like dates or prices
+ * @param notes receives a sentence about each part of a file that is ignored or read under another name
  */
-public record PriceFile(ZoneId zone) {
-    private static final int MOST_BYTES = 5_000_000;
-    private static final int MOST_TOLD = 20;
-    private static final List<String> NEEDED = List.of("sku", "currency", "amount");
-    /** What a spreadsheet would take for a formula, and the apostrophe that keeps it from that. */
-    private static final String NO_TEXT = "(?=[=+\\-@'])";
+public record PriceFile(ZoneId zone, List<String> ignoredColumns, Consumer<String> notes) {
+    private static final int MAX_BYTES = 5_000_000;
+    private static final int MAX_REPORTED_ERRORS = 20;
 
-    private record Line(long number, Map<String, String> cells) {
-        String cell(String column) {
-            String cell = cells.getOrDefault(column, "");
-            // An article is called exactly so; in numbers and days any blank is a blank.
-            return column.equals("sku") ? cell : cell.replaceAll("\\p{Z}", " ");
-        }
+    public PriceFile(ZoneId zone) {
+        this(zone, List.of(), note -> {});
     }
 
-    /** @throws LocalException {@code PRICES_UNREADABLE}, with the lines that are wrong */
+    /** @throws LocalException {@code PRICES_UNREADABLE}, with the lines and columns that are wrong */
     public List<Price> read(Path file) {
         try {
-            List<Line> lines = lines(text(file));
-            var cells = Cells.of(
-                    lines.stream().map(it -> it.cell("amount")).toList(),
-                    lines.stream()
-                            .flatMap(it -> Stream.of(it.cell("from"), it.cell("until")))
-                            .toList(),
-                    zone);
-            var prices = new ArrayList<Price>();
-            var mistakes = new ArrayList<String>();
-            for (Line it : lines) {
-                try {
-                    prices.add(new Price(
-                            it.cell("sku").replaceFirst("^'" + NO_TEXT, ""),
-                            cells.money(it.cell("amount"), it.cell("currency")),
-                            cells.time(it.cell("from"), false),
-                            cells.time(it.cell("until"), true)));
-                } catch (IllegalArgumentException e) {
-                    mistakes.add("line " + it.number() + ": " + e.getMessage());
-                }
-            }
-            Price.contradiction(prices).ifPresent(mistakes::add);
-            if (!mistakes.isEmpty() || prices.isEmpty()) {
-                throw new IOException(
-                        mistakes.isEmpty()
-                                ? "the file contains no prices"
-                                : mistakes.stream().limit(MOST_TOLD).collect(Collectors.joining("\n  ")));
-            }
-            return prices;
+            return prices(table(file));
         } catch (IOException | UncheckedIOException e) {
             throw new LocalException(
                     "PRICES_UNREADABLE", "nothing was imported from %s:%n  %s".formatted(file, e.getMessage()), e);
         }
     }
 
-    private static String text(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
+    private Table table(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             throw new IOException(
                     "the path must be an existing file of at most 5 MB. Split a longer list into several files.");
         }
         byte[] bytes = Files.readAllBytes(file);
-        try {
-            return TextFile.charset(new ByteArrayInputStream(bytes))
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException noUnicode) {
-            return new String(bytes, Charset.forName("windows-1252"));
+        byte[] signature = Arrays.copyOf(bytes, 8);
+        if (ReadableWorkbook.isOLE2Header(signature)) {
+            throw new IOException("the file is an .xls workbook or has a password. Save it as .xlsx without one.");
         }
+        Optional<Table> table =
+                ReadableWorkbook.isOOXMLZipHeader(signature) ? XlsxFile.read(file, notes) : CsvFile.read(bytes);
+        return table.orElseThrow(() -> new IOException(
+                "no header with the columns sku, currency and amount was found in the first %s lines. Add such a header."
+                        .formatted(Table.HEADER_LINES)));
     }
 
-    private static List<Line> lines(String text) throws IOException {
-        List<String> all = text.replace("\uFEFF", "").lines().toList();
-        for (int above = 0; above < Math.min(all.size(), MOST_TOLD); above++) {
-            for (String separator : List.of(",", ";", "\t", "|")) {
-                if (Stream.of(all.get(above).split(Pattern.quote(separator)))
-                        .map(PriceFile::column)
-                        .toList()
-                        .containsAll(NEEDED)) {
-                    var format = CSVFormat.EXCEL
-                            .builder()
-                            .setDelimiter(separator)
-                            .setIgnoreSurroundingSpaces(true)
-                            .get();
-                    return below(CSVParser.parse(String.join("\n", all.subList(above, all.size())), format), above);
-                }
+    private List<Price> prices(Table table) throws IOException {
+        if (table.hasTitle()) {
+            notes.accept("Ignored the text above the header.");
+        }
+        var columns = new Columns(table, ignoredColumns);
+        var errors = new ArrayList<>(columns.review(notes));
+        Function<Row, Written> amount = row -> new Written(columns.cell(row, Field.AMOUNT), columns.currency(row));
+        var amounts = new Amounts(table.rows().stream().map(amount).toList());
+        var dates = Dates.of(
+                table.rows().stream()
+                        .flatMap(row -> Stream.of(columns.cell(row, Field.FROM), columns.cell(row, Field.UNTIL)))
+                        .map(Table.Cell::plain)
+                        .toList(),
+                zone);
+        var prices = new ArrayList<Price>();
+        for (Row row : table.rows()) {
+            try {
+                columns.check(row);
+                prices.add(new Price(
+                        Skus.read(columns.cell(row, Field.SKU)),
+                        amounts.money(amount.apply(row)),
+                        dates.time(columns.cell(row, Field.FROM).plain(), false),
+                        dates.time(columns.cell(row, Field.UNTIL).plain(), true)));
+            } catch (IllegalArgumentException e) {
+                errors.add("line " + row.number() + ": " + e.getMessage());
             }
         }
-        throw new IOException("no header with the columns sku, currency and amount was found in the first 20"
-                + " lines. Save the file as CSV with such a header.");
-    }
-
-    private static List<Line> below(CSVParser table, int above) throws IOException {
-        List<String> columns =
-                table.iterator().next().stream().map(PriceFile::column).toList();
-        for (String it : List.of("sku", "currency", "amount", "from", "until")) {
-            if (columns.indexOf(it) != columns.lastIndexOf(it)) {
-                throw new IOException("the header has more than one column for " + it);
-            }
+        Price.contradiction(prices).ifPresent(errors::add);
+        if (!errors.isEmpty()) {
+            throw new IOException(errors.stream().limit(MAX_REPORTED_ERRORS).collect(Collectors.joining("\n  ")));
         }
-        var lines = new ArrayList<Line>();
-        for (CSVRecord row : table) {
-            var line = new Line(above + row.getRecordNumber(), new HashMap<>());
-            for (int i = 0; i < row.size(); i++) {
-                String cell =
-                        row.get(i).replaceAll("^[\\p{Z}\\p{Cf}\\s]+|(?<![\\p{Z}\\p{Cf}\\s])[\\p{Z}\\p{Cf}\\s]+$", "");
-                if (!cell.isEmpty() && i >= columns.size()) {
-                    throw new IOException(
-                            "line %s has more cells than the header. Put amounts that contain a comma in quotes."
-                                    .formatted(line.number()));
-                }
-                if (!cell.isEmpty()) {
-                    line.cells().put(columns.get(i), cell);
-                }
-            }
-            if (!line.cells().isEmpty()) {
-                lines.add(line);
-            }
+        if (prices.isEmpty()) {
+            throw new IOException("the file contains no prices");
         }
-        return lines;
-    }
-
-    private static String column(String heading) {
-        String word = heading.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "").replaceAll("^valid|date$", "");
-        return switch (word) {
-            case "price", "unitprice" -> "amount";
-            case "start" -> "from";
-            case "to", "end" -> "until";
-            default -> word;
-        };
+        return prices;
     }
 
     public void write(List<Price> prices, Appendable to) throws IOException {
-        var table = CSVFormat.EXCEL.print(to);
-        table.printRecord("sku", "currency", "amount", "from", "until");
+        to.append("sku,currency,amount,from,until\r\n");
         for (Price it : Price.sorted(prices)) {
-            table.printRecord(
-                    it.sku().replaceFirst("^" + NO_TEXT, "'"),
-                    it.price().getCurrencyUnit(),
-                    it.price().getAmount().toPlainString(),
-                    shown(it.from(), 0),
-                    shown(it.until(), 1));
+            to.append(String.join(
+                            ",",
+                            Skus.write(it.sku()),
+                            it.price().getCurrencyUnit().getCode(),
+                            it.price().getAmount().toPlainString(),
+                            Dates.format(it.from(), false, zone),
+                            Dates.format(it.until(), true, zone)))
+                    .append("\r\n");
         }
-        table.flush();
-    }
-
-    private String shown(@Nullable Instant time, int daysBack) {
-        if (time == null) {
-            return "";
+        if (to instanceof Flushable buffered) {
+            buffered.flush();
         }
-        var local = time.atZone(zone);
-        return local.toLocalTime().equals(LocalTime.MIDNIGHT)
-                ? local.toLocalDate().minusDays(daysBack).toString()
-                : time.toString();
     }
 }

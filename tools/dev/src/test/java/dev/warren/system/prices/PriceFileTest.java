@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,12 +59,93 @@ class PriceFileTest {
             TEA;EUR;5;2027-02-02;2027-01-01 | must end after it begins
             TEA;EUR;5~TEA;EUR;6;2027-01-01  | overlaps
             TEA;EUR;5;;;x                   | more cells than the header
+            TEA;EUR;5;1899-12-30            | from must be in the years 1900 to 9999
+            TEA;EUR;2.000~CUP;EUR;1.50      | may mark thousands or decimals
+            TEA;BHD;2,500~CUP;EUR;1.50      | may mark thousands or decimals
+            TEA;JPY;500.000~CUP;BHD;1.500   | may mark thousands or decimals
+            4.00638E+12;EUR;5               | line 2: sku must be text
             ;EUR;5                          | line 2: sku
             ;;                              | no prices
             """)
     void what_is_wrong_or_could_mean_two_things_is_refused(String lines, String told) {
         assertThatThrownBy(() -> read("sku;currency;amount;from;until\n" + lines.replace('~', '\n'), "UTF-8"))
                 .hasMessageContaining(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JPY;3,000     | EUR;1,50  | JPY 3000
+            KRW;45.000    | EUR;1.50  | KRW 45000
+            ISK;1.990     | ISK;5     | ISK 1990
+            BHD;2,500     | BHD;5     | BHD 2.500
+            BHD;1,002.500 | EUR;1.50  | BHD 1002.500
+            EUR;2.000     | EUR;1,50  | EUR 2000.00
+            INR;1,28,450  | INR;5     | INR 128450.00
+            """)
+    void separators_are_judged_by_the_decimals_of_the_currency(String row, String otherRow, String price)
+            throws IOException {
+        assertThat(read("sku;currency;amount\nTEA;%s\nCUP;%s".formatted(row, otherRow), "UTF-8")
+                        .getFirst()
+                        .price())
+                .isEqualTo(Money.parse(price));
+    }
+
+    @Test
+    void an_amount_that_its_comma_has_split_is_refused() {
+        assertThatThrownBy(() -> read("sku,currency,amount,note\nTEA,EUR,12,50,", "UTF-8"))
+                .hasMessageContaining("Put amounts that contain a comma in quotes");
+    }
+
+    @Test
+    void every_sku_is_imported_as_it_was_exported() throws IOException {
+        List<String> parts = List.of("", "a", " ", "'", "\"", ";", ",", "=", "07", "\uFEFF", "\u2028");
+        var prices = parts.stream()
+                .flatMap(a -> parts.stream().flatMap(b -> parts.stream().map(c -> a + b + c)))
+                .flatMap(it -> Stream.of(it, it + "x", "x" + it))
+                .filter(it -> !it.matches("\\p{Z}*"))
+                .distinct()
+                .map(it -> new Price(it, TEA.price(), null, null))
+                .toList();
+
+        assertThat(read(exported(prices), "UTF-8")).isEqualTo(Price.sorted(prices));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '`', textBlock = """
+            TEA-1         → TEA-1
+            4711          → 4711
+            0042          → "'0042"
+            4006381333931 → "'4006381333931"
+            3-4           → "'3-4"
+            12E3          → "'12E3"
+            MARCH1        → "'MARCH1"
+            true          → "'true"
+            `pot `        → "pot '"
+            pot;@SUM(1)   → "pot;'@SUM(1)"
+            """)
+    void a_sku_that_a_spreadsheet_would_convert_is_exported_with_an_apostrophe(String sku, String field)
+            throws IOException {
+        var prices = List.of(new Price(sku, TEA.price(), null, null));
+
+        assertThat(exported(prices)).contains("\n" + field + ",EUR");
+        assertThat(read(exported(prices), "UTF-8")).isEqualTo(prices);
+    }
+
+    @Test
+    void the_first_and_the_last_days_are_imported_as_they_were_exported() throws IOException {
+        var prices = List.of(new Price("TEA", TEA.price(), Price.EARLIEST, Instant.parse("9999-12-30T23:00:00Z")));
+
+        assertThat(read(exported(prices), "UTF-8")).isEqualTo(prices);
+        assertThat(read("sku,currency,amount,from\nTEA,EUR,1,1900-01-01", "UTF-8")
+                        .getFirst()
+                        .from())
+                .isEqualTo(Price.EARLIEST);
+    }
+
+    private static String exported(List<Price> prices) throws IOException {
+        var text = new StringBuilder();
+        BERLIN.write(prices, text);
+        return text.toString();
     }
 
     @Test

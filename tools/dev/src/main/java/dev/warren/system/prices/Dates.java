@@ -1,6 +1,6 @@
 package dev.warren.system.prices;
 
-import java.math.BigDecimal;
+import dev.warren.orders.prices.Price;
 import java.text.Format;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -20,34 +20,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.joda.money.CurrencyUnit;
-import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Amounts and days as one file spells them: the cells that can mean one thing only tell what the others mean. Pure.
+ * Reads the dates of one file. Its unambiguous dates decide whether the day or the month comes first in the others.
  *
- * @param marks the decimal marks that it is seen to use
- * @param orders the orders of day and month that it is seen to use, as patterns
+ * @param orders the orders of day and month that the file uses, as patterns
  */
-record Cells(Set<Character> marks, Set<String> orders, ZoneId zone) {
-    private static final Pattern DECIMALS = Pattern.compile("([.,])\\d\\d?\\D*$");
+record Dates(Set<String> orders, ZoneId zone) {
+    private static final int NEVER = 9999;
+    private static final Pattern ISO = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
     private static final Pattern SLASHED = Pattern.compile("(\\d\\d?)[/-](\\d\\d?)[/-]\\d+");
     private static final Pattern CLOCK = Pattern.compile("(?i)[ T](\\d\\d?:\\d\\d(?::\\d\\d)?)$");
     private static final List<DateTimeFormatter> PLAIN =
             formats("uuuu M d", "uuuuMMdd", "d MMM uuuu", "d MMMM uuuu", "MMM d uuuu", "MMMM d uuuu", "d MMM uu");
     private static final Map<String, List<DateTimeFormatter>> BY_ORDER =
             Map.of("d M", formats("d M uuuu", "d M uu"), "M d", formats("M d uuuu", "M d uu"));
-    private static final Map<String, String> SIGNS = Map.of("€", "EUR", "£", "GBP");
 
-    static Cells of(List<String> amounts, List<String> days, ZoneId zone) {
-        var marks = amounts.stream()
-                .map(DECIMALS::matcher)
-                .filter(Matcher::find)
-                .map(it -> it.group(1).charAt(0))
-                .collect(Collectors.toSet());
+    static Dates of(List<String> days, ZoneId zone) {
         var orders = new HashSet<String>();
         days.stream().map(SLASHED::matcher).filter(Matcher::lookingAt).forEach(it -> {
             if (Integer.parseInt(it.group(1)) > 12) {
@@ -56,44 +47,18 @@ record Cells(Set<Character> marks, Set<String> orders, ZoneId zone) {
                 orders.add("M d");
             }
         });
-        return new Cells(marks, orders, zone);
+        return new Dates(orders, zone);
     }
 
-    Money money(String amount, String code) {
-        String named = SIGNS.getOrDefault(code, code.toUpperCase(Locale.ROOT));
-        if (!named.matches("[A-Z]{3}")) {
-            throw new IllegalArgumentException("currency must be a code such as EUR but was \"%s\"".formatted(code));
+    /** Returns the text that {@link #time} reads as this instant: a day if possible. */
+    static String format(@Nullable Instant time, boolean isEnd, ZoneId zone) {
+        if (time == null) {
+            return "";
         }
-        var currency = CurrencyUnit.of(named);
-        String sign = currency.getSymbol(Locale.US).replaceAll("[A-Z]", "");
-        String bare = amount.toUpperCase(Locale.ROOT)
-                .replace(named, "")
-                .replace(sign, "")
-                .strip();
-        var readings = readings(bare, Set.of('.', ','));
-        if (readings.size() > 1 && marks.size() == 1) {
-            readings = readings(bare, marks);
-        }
-        if (readings.size() > 1 && currency.getDecimalPlaces() == 3) {
-            readings = readings(bare, Set.of(bare.charAt(bare.length() - 4)));
-        }
-        if (readings.size() != 1 || readings.getFirst().scale() > currency.getDecimalPlaces()) {
-            throw new IllegalArgumentException(
-                    "amount must be an unambiguous number in %s with at most %s decimal places but was \"%s\""
-                            .formatted(currency, currency.getDecimalPlaces(), amount));
-        }
-        return Money.of(currency, readings.getFirst());
-    }
-
-    private static List<BigDecimal> readings(String number, Set<Character> marks) {
-        return marks.stream()
-                .filter(mark -> number.matches("(\\d{1,18}|[1-9]\\d{0,2}([%s '’]\\d{3}){1,5})([%s]\\d{1,9})?"
-                        .formatted(mark == '.' ? ',' : '.', mark)))
-                .map(mark -> new BigDecimal(
-                                number.replaceAll("[^\\d" + mark + "]", "").replace(mark, '.'))
-                        .stripTrailingZeros())
-                .distinct()
-                .toList();
+        LocalDate day = LocalDate.ofInstant(time, zone);
+        return day.getYear() < NEVER && day.atStartOfDay(zone).toInstant().equals(time)
+                ? day.minusDays(isEnd ? 1 : 0).toString()
+                : time.toString();
     }
 
     /** @param isEnd whether a day stands for its end */
@@ -112,12 +77,15 @@ record Cells(Set<Character> marks, Set<String> orders, ZoneId zone) {
                     : LocalTime.MIDNIGHT;
             LocalDate day = day(clock.replaceFirst(""));
             // Spreadsheets add a midnight to what was typed as a day, and 9999 is how people write never.
-            return isEnd && day.getYear() == 9999
-                    ? null
-                    : day.plusDays(isEnd && time.equals(LocalTime.MIDNIGHT) ? 1 : 0)
-                            .atTime(time)
-                            .atZone(zone)
-                            .toInstant();
+            if (isEnd && day.getYear() == NEVER) {
+                return null;
+            }
+            Instant instant = day.plusDays(isEnd && time.equals(LocalTime.MIDNIGHT) ? 1 : 0)
+                    .atTime(time)
+                    .atZone(zone)
+                    .toInstant();
+            // East of Greenwich, 1900-01-01 begins in the year 1899 of UTC.
+            return day.getYear() == 1900 && instant.isBefore(Price.EARLIEST) ? Price.EARLIEST : instant;
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
                     "%s must be an unambiguous date such as 2027-03-04 but was \"%s\""
@@ -127,6 +95,10 @@ record Cells(Set<Character> marks, Set<String> orders, ZoneId zone) {
     }
 
     private LocalDate day(String cell) {
+        // Trying every format takes most of the time for a large file.
+        if (ISO.matcher(cell).matches()) {
+            return LocalDate.parse(cell);
+        }
         Set<String> possible = cell.contains(".") ? Set.of("d M") : orders.size() == 1 ? orders : BY_ORDER.keySet();
         String words = cell.replaceAll("[-/., ]+", " ");
         var days = Stream.concat(

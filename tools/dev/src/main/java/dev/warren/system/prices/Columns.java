@@ -1,0 +1,147 @@
+package dev.warren.system.prices;
+
+import dev.warren.system.prices.Heading.Field;
+import dev.warren.system.prices.Table.Cell;
+import dev.warren.system.prices.Table.Row;
+import dev.warren.system.prices.Table.Type;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Assigns the columns of a table to the values of a price, and accounts for all other columns. */
+final class Columns {
+    private final Table table;
+    private final List<String> confirmed;
+    private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
+    private final String currencyOfHeading;
+
+    /**
+     * @param confirmed the headings of the columns that the user wants to ignore
+     * @throws IOException if a required column is missing, or several columns have the same meaning
+     */
+    Columns(Table table, List<String> confirmed) throws IOException {
+        this.table = table;
+        this.confirmed = confirmed;
+        for (Field field : Field.values()) {
+            assign(field);
+        }
+        currencyOfHeading = heading(require(Field.AMOUNT)).currency();
+        require(Field.SKU);
+        if (currencyOfHeading.isEmpty()) {
+            require(Field.CURRENCY);
+        }
+    }
+
+    private void assign(Field field) throws IOException {
+        List<Integer> all = IntStream.range(0, table.headings().size())
+                .filter(it -> heading(it).names(field) && !isConfirmed(it))
+                .boxed()
+                .toList();
+        List<Integer> standard =
+                all.stream().filter(it -> heading(it).isStandardName(field)).toList();
+        List<Integer> best = standard.isEmpty() ? all : standard;
+        if (best.size() > 1) {
+            throw new IOException(
+                    "the header has more than one column for %s: %s. Remove all but one, or use --ignore-column."
+                            .formatted(field, names(best)));
+        }
+        best.forEach(it -> indexes.put(field, it));
+    }
+
+    private int require(Field field) throws IOException {
+        Integer index = indexes.get(field);
+        if (index == null) {
+            throw new IOException("a column for %s is required. Add it, or do not ignore it.".formatted(field));
+        }
+        return index;
+    }
+
+    /** Returns an empty cell if the table lacks the column. */
+    Cell cell(Row row, Field field) {
+        return row.cell(indexes.getOrDefault(field, -1));
+    }
+
+    /** Returns the currency of a row, which the heading of the amounts provides if the row has none. */
+    String currency(Row row) {
+        String own = cell(row, Field.CURRENCY).plain();
+        return own.isEmpty() ? currencyOfHeading : Amounts.code(own);
+    }
+
+    /** @throws IllegalArgumentException if a cell has no usable value, or the row contradicts the header */
+    void check(Row row) {
+        for (Field field : Field.values()) {
+            if (cell(row, field).type() == Type.ERROR) {
+                throw new IllegalArgumentException("%s must be a value but was %s. Enter the value in the cell."
+                        .formatted(field, cell(row, field).text()));
+            }
+        }
+        if (!currencyOfHeading.isEmpty() && !currency(row).equals(currencyOfHeading)) {
+            throw new IllegalArgumentException("currency must be %s, as in the heading of the amounts, but was \"%s\""
+                    .formatted(currencyOfHeading, currency(row)));
+        }
+    }
+
+    /**
+     * Reports the columns that are read under a synonym and those that are ignored.
+     *
+     * @return an error for each ignored column that looks like dates or prices and is not confirmed
+     */
+    List<String> review(Consumer<String> notes) {
+        indexes.forEach((field, index) -> {
+            if (!heading(index).isStandardName(field)) {
+                notes.accept("Reading column \"%s\" as %s.".formatted(name(index), field));
+            }
+        });
+        var ignored = new TreeSet<Integer>();
+        IntStream.range(0, table.headings().size())
+                .filter(it -> !table.headings().get(it).isEmpty())
+                .forEach(ignored::add);
+        table.rows().forEach(it -> ignored.addAll(it.cells().keySet()));
+        ignored.removeAll(indexes.values());
+        if (!ignored.isEmpty()) {
+            notes.accept("Ignored columns: %s.".formatted(names(List.copyOf(ignored))));
+        }
+        var errors = new ArrayList<String>();
+        for (int column : ignored) {
+            if (!isConfirmed(column)) {
+                Resemblance.of(heading(column), column, table.rows())
+                        .map(it ->
+                                ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
+                                                + " To import it, rename it to %5$s. To ignore it, add --ignore-column '%6$s'.")
+                                        .formatted(
+                                                name(column),
+                                                it.isDate() ? "dates" : "prices",
+                                                it.row().number(),
+                                                it.row().cell(column).text(),
+                                                it.isDate() ? "from or until" : "amount, in place of the other column",
+                                                name(column).replace("'", "'\\''")))
+                        .ifPresent(errors::add);
+            }
+        }
+        return errors;
+    }
+
+    private Heading heading(int column) {
+        return Heading.of(name(column));
+    }
+
+    private boolean isConfirmed(int column) {
+        return confirmed.stream().anyMatch(it -> it.strip().equalsIgnoreCase(name(column)));
+    }
+
+    /** A column without a heading is named by its position, such as #6. */
+    private String name(int column) {
+        String heading = column < table.headings().size() ? table.headings().get(column) : "";
+        return heading.isEmpty() ? "#" + (column + 1) : heading.replaceAll("\\s+", " ");
+    }
+
+    private String names(List<Integer> columns) {
+        return columns.stream().map(it -> '"' + name(it) + '"').collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.warren.system.prices;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The table in a CSV file or a worksheet.
+ *
+ * @param rows the rows below the header that are not empty
+ * @param hasTitle whether there is text above the header
+ */
+record Table(List<String> headings, List<Row> rows, boolean hasTitle) {
+    /** The header must be within this many lines from the top. */
+    static final int HEADER_LINES = 20;
+
+    /** @param cells the cells that are not empty, by the index of their column */
+    record Row(long number, Map<Integer, Cell> cells) {
+        Cell cell(int column) {
+            return cells.getOrDefault(column, Cell.EMPTY);
+        }
+    }
+
+    /** Every cell of a CSV file is text. A workbook also stores numbers and dates, whose text is never ambiguous. */
+    enum Type {
+        TEXT,
+        NUMBER,
+        DATE,
+        /** The cell has no usable value, and its text describes why. */
+        ERROR
+    }
+
+    record Cell(Type type, String text) {
+        private static final Pattern PADDING =
+                Pattern.compile("^[\\p{Z}\\p{Cf}\\s]+|(?<![\\p{Z}\\p{Cf}\\s])[\\p{Z}\\p{Cf}\\s]+\\z");
+        private static final Pattern SPACE = Pattern.compile("\\p{Z}");
+        static final Cell EMPTY = new Cell(Type.TEXT, "");
+
+        static Cell text(String padded) {
+            return new Cell(Type.TEXT, PADDING.matcher(padded).replaceAll(""));
+        }
+
+        /** Returns the text with ordinary spaces in place of non-breaking and narrow ones. */
+        String plain() {
+            return SPACE.matcher(text).replaceAll(" ");
+        }
+    }
+}
