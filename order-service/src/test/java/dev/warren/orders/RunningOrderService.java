@@ -3,6 +3,7 @@ package dev.warren.orders;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Delivery;
 import dev.warren.events.Catalogue;
+import dev.warren.events.Search;
 import dev.warren.events.UserLookup;
 import dev.warren.local.Await;
 import dev.warren.local.RunningService;
@@ -96,7 +97,11 @@ public final class RunningOrderService extends TestSurroundings {
 
     /** From now on somebody says who users are, until closed. */
     public Somebody somebodyAnswers(Handler<UserLookup, UserLookup.Found> handler) {
-        return Somebody.on(vhost(), handler);
+        return Somebody.on(vhost(), Catalogue.USER_LOOKUP, handler);
+    }
+
+    public Somebody somebodyAnswersSearches(Handler<Search, Search.Hits> handler) {
+        return Somebody.on(vhost(), Catalogue.USER_SEARCH, handler);
     }
 
     /** @param headers names and values in turn */

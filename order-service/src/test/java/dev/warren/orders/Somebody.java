@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
-import dev.warren.events.UserLookup;
+import dev.warren.events.RequestType;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Link;
@@ -23,8 +23,8 @@ import java.util.Set;
 /** Answers who users are as a test wants, on a real broker. */
 public final class Somebody implements AutoCloseable {
 
-    static final Participant INSTEAD_OF_USER_SERVICE =
-            new Participant("user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name()));
+    static final Participant INSTEAD_OF_USER_SERVICE = new Participant(
+            "user-service", "user", Set.of(), Set.of(Catalogue.USER_LOOKUP.name(), Catalogue.USER_SEARCH.name()));
 
     private final Links links;
     private final Answering answering;
@@ -34,17 +34,16 @@ public final class Somebody implements AutoCloseable {
         this.answering = answering;
     }
 
-    static Somebody on(TestVhost vhost, Handler<UserLookup, UserLookup.Found> handler) {
+    static <Q, A> Somebody on(TestVhost vhost, RequestType<Q, A> type, Handler<Q, A> handler) {
         var links = new Links(link(vhost), link(vhost));
         links.publishing().start();
         links.consuming().start();
-        var type = Catalogue.USER_LOOKUP;
-        var lookup = new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
+        var answer = new Answer<>(new Request<>(type.name(), type.question(), type.answer()), handler);
         var answering = new Answering(
-                INSTEAD_OF_USER_SERVICE,
+                new Participant("user-service", "user", Set.of(), Set.of(type.name())),
                 links,
                 new Formats(ContractModule.forEvents()),
-                List.of(lookup),
+                List.of(answer),
                 new RequestSettings(1, 4),
                 Tracing.none());
         answering.start();

@@ -2,39 +2,36 @@ package dev.warren.orders.support;
 
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Search;
-import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.joda.money.CurrencyUnit;
-import org.jspecify.annotations.Nullable;
+import org.joda.money.Money;
 
-/** What a typed text is, as its form tells. Pure. */
+/** One possible meaning of a search text. Pure. */
 sealed interface Clue {
     Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     Pattern ADDRESS = Pattern.compile("[^\\s<>:\"(),;]+@[^\\s<>\"(),;]*");
     Pattern DAY = Pattern.compile("(?<y>\\d{4})[-/.](?<m>\\d\\d?)[-/.](?<d>\\d\\d?)");
     Pattern DOTTED_DAY = Pattern.compile("(?<d>\\d\\d?)\\.(?<m>\\d\\d?)\\.(?<y>\\d{4})");
-    Pattern AMOUNT = Pattern.compile(
-            "([a-z]{3} |[€$£] ?)?(\\d{1,14}|\\d{1,3}(?:[., ']\\d{3}){1,3}(?=[.,]))(?:[.,](\\d{1,4}))?( ?[a-z]{3}| ?[€$£])?");
 
     /** Of an order, a user, a payment or a mail. */
     record Id(UUID id) implements Clue {}
 
-    /** The beginning or the end of an order's id, without dashes. It may be a name, too: Abbe. */
+    /** The beginning or the end of an order's id, without dashes. */
     record PartOfId(String digits) implements Clue {}
 
     /** In UTC. */
     record Day(LocalDate day) implements Clue {}
 
-    /** @param currency null for any */
-    record Amount(BigDecimal amount, @Nullable CurrencyUnit currency) implements Clue {}
+    /** The total of an order is any of these. */
+    record Amount(List<Money> totals) implements Clue {}
 
     /** What the provider calls a payment. */
     record Reference(String text) implements Clue {}
@@ -42,28 +39,42 @@ sealed interface Clue {
     /** An address or a name. */
     record Person(String text) implements Clue {}
 
-    /** @throws ProblemException if it can be nothing */
-    static Clue of(String typed) {
-        String text = typed.replaceAll("[\\p{Z}\\p{Cc}]+", " ")
-                .replaceAll("\\p{C}|^ ?(…|\\.\\.\\.|#)", "")
+    /**
+     * Returns every meaning of the text, the most likely first. Any text can be a name or the beginning of an address.
+     *
+     * @throws ProblemException if the text is empty, too long or an invalid date
+     */
+    static List<Clue> of(String typed) {
+        String whole = typed.replaceAll("[\\p{Z}\\p{Cc}]+", " ")
+                .replaceAll("\\p{C}", "")
                 .strip();
-        if (text.isEmpty() || text.length() > Search.LONGEST) {
+        if (whole.isEmpty() || whole.length() > Search.LONGEST) {
             throw ProblemException.invalid(
-                    "q", null, "must be 1 to %s characters but was %s".formatted(Search.LONGEST, text.length()));
+                    "q", null, "must be 1 to %s characters but was %s".formatted(Search.LONGEST, whole.length()));
         }
+        var clues = new ArrayList<>(byForm(whole.replaceFirst("^(…|\\.\\.\\.|#) ?", "")));
+        boolean looksLikeName = whole.matches("[\\p{L}-]+|[a-z_-]+");
+        clues.add(looksLikeName ? 0 : clues.size(), new Person(whole));
+        return clues.stream().distinct().toList();
+    }
+
+    private static List<Clue> byForm(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         if (text.matches("[a-z]{2,4}_[\\w-]{8,}")) {
-            return new Reference(text);
+            return List.of(new Reference(text));
         }
         Matcher address = ADDRESS.matcher(text);
         if (address.find() && !lower.contains("@notifications.warren")) {
-            return new Person(address.group().replaceFirst("\\.$", ""));
+            return List.of(new Person(address.group().replaceFirst("\\.$", "")));
         }
         Matcher id = ID.matcher(lower);
         if (id.find()) {
-            return new Id(UUID.fromString(id.group()));
+            return List.of(new Id(UUID.fromString(id.group())));
         }
-        return day(lower).or(() -> partOfId(lower)).or(() -> amount(lower)).orElse(new Person(text));
+        return day(lower)
+                .map(List::of)
+                .orElseGet(() -> Stream.concat(partOfId(lower).stream(), amount(lower).stream())
+                        .toList());
     }
 
     private static Optional<Clue> day(String text) {
@@ -92,21 +103,7 @@ sealed interface Clue {
     }
 
     private static Optional<Clue> amount(String text) {
-        Matcher parts = AMOUNT.matcher(text);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        var amount = new BigDecimal(parts.group(2).replaceAll("\\D", "") + "." + Objects.toString(parts.group(3), "0"));
-        String code = (Objects.toString(parts.group(1), "") + Objects.toString(parts.group(4), ""))
-                .strip()
-                .replace("€", "eur")
-                .replace("£", "gbp")
-                .replace("$", "");
-        return code.isEmpty()
-                ? Optional.of(new Amount(amount, null))
-                : CurrencyUnit.registeredCurrencies().stream()
-                        .filter(it -> it.getCode().equalsIgnoreCase(code))
-                        .findFirst()
-                        .map(it -> new Amount(amount, it));
+        List<Money> totals = Totals.of(text);
+        return totals.isEmpty() ? Optional.empty() : Optional.of(new Amount(totals));
     }
 }

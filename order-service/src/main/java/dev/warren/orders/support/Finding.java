@@ -25,12 +25,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import org.joda.money.CurrencyUnit;
+import java.util.regex.Pattern;
 import org.joda.money.Money;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds orders by whatever a customer knows of them, each way by an index. Blocks on the database and on other services; thread-safe. */
 @Singleton
 public final class Finding {
+    private static final Logger LOG = LoggerFactory.getLogger(Finding.class);
+    private static final Pattern SHORT_WORD = Pattern.compile("\\p{Alnum}{1,7}");
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final int MOST_IDS = 10_000;
     private static final int INDEXED_DIGITS = 8;
@@ -52,22 +56,59 @@ public final class Finding {
 
     /** Nothing is shown that is not in the audit log. */
     public Page<Order> find(String text, Condition filter, PageRequest page, Caller caller) throws SQLException {
-        Clue clue = Clue.of(text);
+        List<Clue> clues = Clue.of(text);
+        Clue likeliest = clues.getFirst();
+        Clue matched = likeliest;
+        var ids = new ArrayList<UUID>();
+        ProblemException failure = null;
+        for (Clue clue : clues) {
+            // Other services are asked about a less likely meaning only if the matches so far may be a coincidence.
+            boolean isRemote = clue instanceof Clue.Person || clue instanceof Clue.Reference;
+            if (isRemote && !ids.isEmpty() && !SHORT_WORD.matcher(text.strip()).matches()) {
+                break;
+            }
+            try {
+                boolean isFirstMatch = ids.isEmpty();
+                if (ids.addAll(matching(clue, filter, page)) && isFirstMatch) {
+                    matched = clue;
+                }
+            } catch (ProblemException e) {
+                // A search by id, amount or date must work while other services are down, however many users match.
+                LOG.info(
+                        "A search omits the matches of type {}: {}",
+                        clue.getClass().getSimpleName(),
+                        e.getMessage());
+                failure = clue.equals(likeliest) ? e : failure;
+            }
+        }
+        if (failure != null && (ids.isEmpty() || likeliest instanceof Clue.Person)) {
+            throw failure;
+        }
+        var shown = Page.of(
+                orders.page(among(ids), page.after(), page.limit() + 1),
+                page,
+                it -> it.id().value());
+        searches.add(caller.name(), matched.getClass().getSimpleName(), shown.items());
+        return shown;
+    }
+
+    private List<UUID> matching(Clue clue, Condition filter, PageRequest page) throws SQLException {
         Condition found = switch (clue) {
             case Clue.Id it -> withId(it.id(), filter, page);
             case Clue.PartOfId it -> withPart(it.digits(), filter, page);
             case Clue.Day it ->
                 placed(it.day().toEpochDay() * Duration.ofDays(1).toMillis(), Duration.ofDays(1));
-            case Clue.Amount it -> costing(it, filter, page);
+            case Clue.Amount it -> costing(it.totals(), filter, page);
             case Clue.Reference it -> among(ask("payment-service", Catalogue.PAYMENT_SEARCH, it.text()));
             case Clue.Person it -> ofPerson(it.text(), filter, page);
         };
-        var shown = Page.of(
-                orders.page(filter.and(found), page.after(), page.limit() + 1),
-                page,
-                it -> it.id().value());
-        searches.add(caller.name(), clue.getClass().getSimpleName(), shown.items());
-        return shown;
+        return newest(filter.and(found), page);
+    }
+
+    private List<UUID> newest(Condition condition, PageRequest page) throws SQLException {
+        return orders.page(condition, page.after(), page.limit() + 1).stream()
+                .map(it -> it.id().value())
+                .toList();
     }
 
     private Condition withId(UUID id, Condition filter, PageRequest page) throws SQLException {
@@ -94,11 +135,7 @@ public final class Finding {
                 MOST_IDS);
         var beginning = Condition.of("id between rpad(?, 32, '0')::uuid and rpad(?, 32, 'f')::uuid", digits, digits);
         var all = new ArrayList<>(ending);
-        orders.page(
-                        filter.and(digits.matches("[a-f]+") ? ofPerson(digits, filter, page) : beginning),
-                        page.after(),
-                        page.limit() + 1)
-                .forEach(it -> all.add(it.id().value()));
+        all.addAll(newest(filter.and(beginning), page));
         return among(all);
     }
 
@@ -110,12 +147,7 @@ public final class Finding {
                 new UUID((fromMillis + within.toMillis()) << 16, 0));
     }
 
-    private static Condition costing(Clue.Amount clue, Condition filter, PageRequest page) {
-        var totals = (clue.currency() == null ? CurrencyUnit.registeredCurrencies() : List.of(clue.currency()))
-                .stream()
-                        .filter(it -> clue.amount().stripTrailingZeros().scale() <= it.getDecimalPlaces())
-                        .map(it -> Money.of(it, clue.amount().stripTrailingZeros()))
-                        .toList();
+    private static Condition costing(List<Money> totals, Condition filter, PageRequest page) {
         var exactly = Condition.of(
                 "currency || total_minor = any(?)",
                 Sql.array("text", totals, it -> it.getCurrencyUnit().getCode() + it.getAmountMinorLong()));

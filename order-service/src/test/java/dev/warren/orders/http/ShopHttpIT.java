@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
+import dev.warren.events.Search;
 import dev.warren.local.TestClient;
 import dev.warren.orders.RunningOrderService;
 import java.net.URLEncoder;
@@ -103,6 +104,7 @@ class ShopHttpIT {
                 .isEqualTo(409);
         assertThat(list(tea("-1.00", ""))).isEqualTo(400);
         assertThat(list(tea("1.00", ",\"from\":2027"))).isEqualTo(400);
+        assertThat(list(tea("1.00", ",\"until\":\"1899-12-30T00:00:00Z\""))).isEqualTo(400);
         assertThat(service.get("/prices").json(200).get("items")).isEmpty();
     }
 
@@ -150,6 +152,26 @@ class ShopHttpIT {
         var unanswered = service.get("/orders?q=ada@example.com");
         unanswered.problem(503, "UNAVAILABLE");
         assertThat(unanswered.text()).contains("user-service did not reply");
+    }
+
+    @Test
+    void a_text_that_looks_like_an_id_or_an_amount_also_finds_a_person() throws InterruptedException {
+        var user = UUID.randomUUID();
+        String ofPerson = service.post("/orders", Bodies.anOrder().replace(Bodies.USER, user.toString()))
+                .id();
+        String ofTotal = order("TEA", "7654321", "JPY").id();
+        try (var users = service.somebodyAnswersSearches(search -> new Search.Hits(List.of(user)))) {
+            for (String typed : List.of("kim_sample84", "Top%2010", "987654321", "01.02.1990")) {
+                assertThat(listed("q=" + typed)).as(typed).containsExactly(ofPerson);
+            }
+            assertThat(listed("q=7654321")).containsExactly(ofTotal, ofPerson);
+            assertThat(listed("q=7,654,321")).containsExactly(ofTotal);
+
+            var first = service.get("/orders?q=7654321&limit=1").json(200);
+            assertThat(listed("q=7654321&limit=1&cursor="
+                            + first.get("nextCursor").asText()))
+                    .containsExactly(ofPerson);
+        }
     }
 
     @Test

@@ -4,12 +4,9 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.users.domain.User;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
-import java.text.Normalizer;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -23,12 +20,8 @@ public final class Users {
 
     private static final String ADDRESS = "lower(email) collate \"C\" between lower(?) and lower(?)";
     private static final String LAST_LETTER = Character.toString(Character.MAX_CODE_POINT);
-    /** As the index accounts_by_name has it. */
-    private static final String PLAIN = "lower(case when length('é') = octet_length('é') then %1$s"
-            + " else regexp_replace(normalize(%1$s, NFKD), '[\\u0300-\\u036f]', '', 'g') end)";
-
-    private static final String NAME = "to_tsvector('simple', %s) @@ to_tsquery('simple', %s)"
-            .formatted(PLAIN.formatted("name"), PLAIN.formatted("?"));
+    private static final String WHOLE_NAME = "lower(name) = lower(?)";
+    private static final String WORDS_OF_NAME = "name_words(plain_name(name)) @@ ?::tsquery";
     static final UUID ABOVE_ALL = new UUID(-1, -1);
 
     private final DataSource database;
@@ -52,30 +45,29 @@ public final class Users {
                 : UserRows.TABLE.select(database, PAGE_OF_ONE, owner.get(), below.orElse(ABOVE_ALL), limit);
     }
 
-    /** Those whose address begins so, or who have a word in their name for each that begins so; a whole address finds its own alone. */
+    /**
+     * Returns the users whose address begins with the text, or whose name matches it as {@link NameQuery} describes.
+     * A whole address finds only its owner. So does a whole name, if the other matches reach the limit.
+     */
     public List<UUID> search(String text, int limit) throws SQLException {
         if (text.contains("@")) {
-            var exactly = ids(ADDRESS, limit, text, text);
+            var exactly = ids(ADDRESS + " or " + WHOLE_NAME, limit, text, text, text);
             return exactly.isEmpty() ? ids(ADDRESS, limit, text, text + LAST_LETTER) : exactly;
         }
-        String words = Stream.of(
-                        Normalizer.normalize(text, Normalizer.Form.NFKC).split("[^\\p{L}\\p{M}\\p{Nd}]+"))
-                .filter(it -> !it.isEmpty())
-                .map(Users::spellings)
-                .collect(Collectors.joining(" & "));
-        return ids(ADDRESS + " or " + NAME, limit, text, text + LAST_LETTER, words, words);
-    }
-
-    /** A database of the locale C knows the cases of Latin letters only. */
-    private static String spellings(String word) {
-        String lower = word.toLowerCase(Locale.ROOT);
-        int first = lower.offsetByCodePoints(0, 1);
-        return Stream.of(
-                        lower,
-                        word.toUpperCase(Locale.ROOT),
-                        lower.substring(0, first).toUpperCase(Locale.ROOT) + lower.substring(first))
-                .map(it -> "' " + it + "':*")
-                .collect(Collectors.joining(" | ", "(", ")"));
+        String plain = Sql.select(database, "select plain_name(?) as plain", row -> row.text("plain"), text)
+                .getFirst();
+        // In one query, a common beginning of an address would make PostgreSQL compute the words of every name.
+        var found = Stream.concat(
+                        ids(ADDRESS, limit, text, text + LAST_LETTER).stream(),
+                        ids(WHOLE_NAME + " or " + WORDS_OF_NAME, limit, text, NameQuery.of(plain)).stream())
+                .distinct()
+                .limit(limit)
+                .toList();
+        if (found.size() < limit) {
+            return found;
+        }
+        var exactly = ids(WHOLE_NAME, limit, text);
+        return exactly.isEmpty() ? found : exactly;
     }
 
     private List<UUID> ids(String condition, int limit, Object... values) throws SQLException {
