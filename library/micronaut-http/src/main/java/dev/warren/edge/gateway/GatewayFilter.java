@@ -1,6 +1,7 @@
 package dev.warren.edge.gateway;
 
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.security.Cors;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpResponse;
@@ -24,11 +25,13 @@ final class GatewayFilter implements Ordered {
     private final Router router;
     private final Targets targets;
     private final Gateway gateway;
+    private final Cors cors;
 
-    GatewayFilter(Router router, Targets targets, Gateway gateway) {
+    GatewayFilter(Router router, Targets targets, Gateway gateway, Cors cors) {
         this.router = router;
         this.targets = targets;
         this.gateway = gateway;
+        this.cors = cors;
     }
 
     /**
@@ -39,6 +42,8 @@ final class GatewayFilter implements Ordered {
     @RequestFilter
     @Nullable
     CompletionStage<@Nullable MutableHttpResponse<?>> pass(HttpRequest<?> request) {
+        // The response of a tunnel passes no filter.
+        Tunnel.of(request).ifPresent(tunnel -> tunnel.tell(cors.responseHeaders(request)));
         return target(request)
                 .map(target -> gateway.pass((ServerHttpRequest<?>) request, target))
                 .orElse(null);

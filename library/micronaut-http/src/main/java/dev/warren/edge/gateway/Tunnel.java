@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ final class Tunnel extends ChannelDuplexHandler {
     /** What was read before there was an owner. */
     private final Queue<Object> held = new ArrayDeque<>();
 
-    private volatile Map<String, String> told = Map.of();
+    private final Map<String, String> told = new ConcurrentHashMap<>();
     private @Nullable ChannelHandlerContext caller;
     private @Nullable Owner owner;
     private long uploaded;
@@ -100,7 +101,7 @@ final class Tunnel extends ChannelDuplexHandler {
 
     /** Adds headers to the answer. */
     void tell(Map<String, String> headers) {
-        told = headers;
+        told.putAll(headers);
     }
 
     /**

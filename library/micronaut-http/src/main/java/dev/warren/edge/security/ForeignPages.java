@@ -1,6 +1,7 @@
 package dev.warren.edge.security;
 
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.problem.Shown;
 import dev.warren.edge.proxies.Proxies;
 import io.micronaut.context.annotation.Replaces;
 import io.micronaut.core.io.socket.SocketUtils;
@@ -20,9 +21,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pages of elsewhere from changing anything where no token is asked for: the browser of somebody who runs the system would carry out
- * what a strange page makes it ask of 127.0.0.1. What they ask for to read is answered, as browsers show no page the answers of another
- * origin that does not allow it. With security on there is nothing to keep them from: no browser adds a token by itself.
+ * Refuses what a browser would do for a page of an origin that {@link Cors} does not allow. Without security, such a
+ * page could change data on 127.0.0.1; with security it cannot, because no browser adds a token automatically. Reading
+ * requests are answered, since the browser withholds the response. It withholds nothing of a WebSocket, so those are
+ * always refused.
  *
  * <p>The framework's own rule compares {@code Origin} with {@code Host}. Behind a proxy that names itself there, as nginx does by default,
  * every page is strange to it, the service's own too. So this one asks what browsers say of it: {@code Sec-Fetch-Site}, which no script can
@@ -40,6 +42,7 @@ final class ForeignPages extends CorsFilter {
 
     private final Callers callers;
     private final Proxies proxies;
+    private final Cors cors;
 
     ForeignPages(
             HttpServerConfiguration.CorsConfiguration settings,
@@ -47,10 +50,12 @@ final class ForeignPages extends CorsFilter {
             Router router,
             @Nullable HttpHostResolver hosts,
             Callers callers,
-            Proxies proxies) {
+            Proxies proxies,
+            Cors cors) {
         super(settings, resources, router, hosts);
         this.callers = callers;
         this.proxies = proxies;
+        this.cors = cors;
     }
 
     /** Of an origin that the service's settings allow by name nothing is asked; where they allow any, they can hardly mean this. */
@@ -63,28 +68,42 @@ final class ForeignPages extends CorsFilter {
     /** @throws ProblemException 403 {@code FOREIGN_PAGE} instead of true, which would be answered without a word */
     @Override
     protected boolean shouldDenyToPreventDriveByLocalhostAttack(String origin, HttpRequest<?> request) {
-        // A browser lets any page read a WebSocket.
-        boolean isUnseen =
-                READING.contains(request.getMethod()) && !request.getHeaders().contains("Sec-WebSocket-Key");
-        if (callers.areKnown() || isUnseen || isOwn(origin, request)) {
+        if (cors.allows(origin) || isOwn(origin, request)) {
             return false;
         }
-        throw new ProblemException(
+        if (request.getHeaders().contains("Sec-WebSocket-Key")) {
+            throw refusal("open a WebSocket", origin);
+        }
+        if (callers.areKnown() || READING.contains(request.getMethod()) || isLocal(origin)) {
+            return false;
+        }
+        throw refusal("change data while security is disabled", origin);
+    }
+
+    /** Before the gateway, because the owner of a path may not check origins. */
+    @Override
+    public int getOrder() {
+        return super.getOrder() - 1;
+    }
+
+    private static ProblemException refusal(String action, String origin) {
+        return new ProblemException(
                 HttpStatus.FORBIDDEN,
                 "FOREIGN_PAGE",
-                "Cross-origin pages cannot change data or open WebSockets while security is"
-                        + " disabled. If this service serves the page through a proxy, configure the proxy"
-                        + " to forward the original Host header, or use HTTPS");
+                ("A page of the origin %s cannot %s. Add the origin to edge.cors.allowed-origins. If this service"
+                                + " serves the page through a proxy, configure the proxy to forward the original Host"
+                                + " header")
+                        .formatted(Shown.cut(origin), action));
+    }
+
+    /** A page under development is served from this machine. */
+    private static boolean isLocal(String origin) {
+        String host = parse(origin).getHost();
+        return SocketUtils.LOCALHOST.equals(host) || "127.0.0.1".equals(host);
     }
 
     private boolean isOwn(String origin, HttpRequest<?> request) {
         URI page = parse(origin);
-        // Whoever writes a page of their own for the services serves it on this machine.
-        if (page.getHost() != null
-                && (page.getHost().equals(SocketUtils.LOCALHOST)
-                        || page.getHost().equals("127.0.0.1"))) {
-            return true;
-        }
         String site = request.getHeaders().get("Sec-Fetch-Site");
         return site == null
                 ? page.getRawAuthority() != null

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What pages of elsewhere may make a browser do that runs where an unsecured service does. */
 @MicronautTest(transactional = false)
 @Property(name = "edge.proxies.trusted", value = "127.0.0.1")
+@Property(name = "edge.cors.allowed-origins", value = "https://front.example")
 class ForeignPagesTest {
 
     private static final String PARCEL = "{\"name\":\"box\"}";
@@ -45,6 +46,13 @@ class ForeignPagesTest {
         Answer read = caller.get("/health", headers);
         assertThat(read.status()).isEqualTo(200);
         assertThat(read.header("Access-Control-Allow-Origin")).isNull();
+    }
+
+    @Test
+    void a_page_of_an_allowed_origin_may() {
+        assertThat(changes("Origin", "https://front.example", "Sec-Fetch-Site", "cross-site")
+                        .status())
+                .isEqualTo(405);
     }
 
     @Test
