@@ -2,6 +2,8 @@
     <!-- EDGE_LOG_FORMAT: text or json. -->
     <include resource="dev/warren/edge/logging/${EDGE_LOG_FORMAT:-text}.xml" />
 
+    <turboFilter class="dev.warren.edge.logging.SensitiveLoggers" />
+
     <root level="INFO">
         <appender-ref ref="console" />
     </root>

@@ -2,6 +2,7 @@ package dev.warren.edge.problem;
 
 import dev.warren.messaging.UnavailableException;
 import io.micronaut.core.order.Ordered;
+import io.micronaut.http.BasicHttpAttributes;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
@@ -86,10 +87,13 @@ final class ProblemResponses implements ErrorResponseProcessor<Problem> {
 
     /** The caller's mistakes are the caller's to see; only ours are logged, with the request's id from the MDC. */
     private static void report(HttpRequest<?> request, Problem problem, @Nullable Throwable thrown) {
-        String asked = request.getMethodName() + " " + Shown.cut(request.getPath());
+        // The route and not the path, and never the problem's detail: both can repeat whatever the caller has sent.
+        String asked = request.getMethodName() + " "
+                + BasicHttpAttributes.getUriTemplate(request).orElse("(no route)");
         if (thrown instanceof UnavailableException || thrown instanceof ProblemException) {
             // Refusing is how overload is survived; a line for each would be one more load.
-            log.debug("{}: {} was refused: {}", problem.code(), asked, thrown.getMessage());
+            String reason = thrown instanceof UnavailableException ? thrown.getMessage() : problem.title();
+            log.debug("{}: {} was refused: {}", problem.code(), asked, reason);
         } else if (problem.status() == HttpStatus.SERVICE_UNAVAILABLE.getCode()) {
             log.warn("{}: {} was refused: {}", problem.code(), asked, String.valueOf(thrown));
         } else if (problem.status() >= HttpStatus.INTERNAL_SERVER_ERROR.getCode()) {
