@@ -22,7 +22,6 @@ import io.micronaut.websocket.annotation.ServerWebSocket;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +37,6 @@ import reactor.core.publisher.Mono;
 final class FeedSocket {
 
     private static final Logger log = LoggerFactory.getLogger(FeedSocket.class);
-    private static final int GOODBYE_SECONDS = 5;
     private static final String READER = "reader";
 
     /** Each is answered, whether the reader takes that or not. */
@@ -58,7 +56,8 @@ final class FeedSocket {
     public void open(WebSocketSession session, HttpRequest<?> request) {
         Channel connection =
                 ((NettyHttpRequest<?>) request).getChannelHandlerContext().channel();
-        var reader = new Reader(session, connection, callers.of(request).orElseThrow());
+        CloseHandshake.addTo(connection);
+        var reader = new Reader(session, callers.of(request).orElseThrow());
         session.put(READER, reader);
         reader.follow(() -> new Wish(session.getRequestParameters().asMap(String.class, String.class)));
     }
@@ -76,14 +75,12 @@ final class FeedSocket {
     private final class Reader {
 
         private final WebSocketSession session;
-        private final Channel connection;
         private final Caller caller;
         private Disposable.Swap following = Disposables.swap();
         private @Nullable String reached;
         private int wishes;
 
-        Reader(WebSocketSession session, Channel connection, Caller caller) {
-            this.connection = connection;
+        Reader(WebSocketSession session, Caller caller) {
             this.session = session;
             this.caller = caller;
         }
@@ -110,7 +107,7 @@ final class FeedSocket {
                         .thenAccept(blocks -> turn.update(blocks.map(Frame::of)
                                 .startWith(Mono.just(List.of(new Frame(null, "selected", null))))
                                 .concatMap(frames -> Mono.fromFuture(send(frames, turn)), 0)
-                                .subscribe(null, this::broken, () -> end(CloseReason.GOING_AWAY))));
+                                .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))));
             } catch (ProblemException e) {
                 refuse(e.problem().code(), e.problem().detail());
             } catch (UnavailableException e) {
@@ -133,18 +130,12 @@ final class FeedSocket {
                     .put("detail", detail)
                     .toString();
             send(List.of(new Frame(null, "refused", why)), following);
-            end(CloseReason.POLICY_VIOLATION);
-        }
-
-        /** The session would wait for ever for a reader that takes nothing, not even this. */
-        private void end(CloseReason why) {
-            session.close(why);
-            connection.eventLoop().schedule(() -> connection.close(), GOODBYE_SECONDS, TimeUnit.SECONDS);
+            session.close(CloseReason.POLICY_VIOLATION);
         }
 
         private void broken(Throwable why) {
             log.debug("Closing a WebSocket connection to the live feed: {}", why.getMessage());
-            end(CloseReason.GOING_AWAY);
+            session.close(CloseReason.GOING_AWAY);
         }
     }
 }
