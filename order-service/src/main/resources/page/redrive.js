@@ -1,4 +1,4 @@
-// Many dead letters redriven at once: one first, the canary, then the rest; it stops at the first that fails again.
+// Many dead letters redriven at once: one first, the canary, then the rest; after a failure, only those that are expected to succeed.
 
 import { ask } from "./dialog.js";
 import { h, setText } from "./dom.js";
@@ -16,7 +16,7 @@ export function redriver({ api, say }, changed) {
       return;
     }
     const forecasts = await Promise.all(services.map(forecast));
-    const text = `This redrives all parked dead letters in ${services.join(", ")}. Each service redrives one first, then ten, then the rest, and stops as soon as one fails again. Expected result: ${forecasts.join(" ")}`;
+    const text = `This redrives all parked dead letters in ${services.join(", ")}. Each service redrives one first, then ten, then the rest. Once one has failed again, those that are expected to fail stay parked. Expected result: ${forecasts.join(" ")}`;
     if ((await ask({ title: "Redrive all dead letters?", text, action: "Redrive all" })) !== null) {
       await Promise.all(services.map(one));
     }

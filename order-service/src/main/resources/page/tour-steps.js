@@ -130,7 +130,7 @@ export const STEPS = [
   {
     title: "Redrive without a fix",
     text: "One dead letter, the canary, is redriven first. The others follow only if it is handled. The messages are still malformed, so the canary fails and the redrive stops after one attempt.",
-    look: [["#dead-letters", "the dead letters, where “Redrive all” does the same for all parked messages"]],
+    look: [["#dead-letters", "the dead letters, where “Redrive all” also starts with a canary"]],
     act: { label: "Redrive the dead letters", run: sendBack },
     seen: async (api, { waiting, sentBack }) => {
       const all = await letters.own(api, waiting);

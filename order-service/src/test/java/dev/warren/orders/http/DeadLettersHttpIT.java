@@ -116,7 +116,7 @@ class DeadLettersHttpIT {
     }
 
     @Test
-    void many_are_sent_back_in_the_background_and_the_first_that_fails_again_stops_it() {
+    void many_are_sent_back_in_the_background_and_one_that_fails_again_is_reported() {
         JsonNode letter = parked(reserved(UUID.randomUUID().toString()));
         var started = service.post("/dead-letters/redrive?type=user.credit-reserved.v1&reason=no%20such%20ORDER", "");
         assertThat(started.status()).isEqualTo(202);

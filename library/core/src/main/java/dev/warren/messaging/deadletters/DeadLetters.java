@@ -278,8 +278,9 @@ public final class DeadLetters implements AutoCloseable {
      * Follow its progress with {@link #findRedrive}.
      *
      * <p>It sends one message, then ten, then the rest at {@code messaging.dead-letters.redrive-rate} (default 50 per
-     * second). It stops when a message fails again, or when this instance stops or crashes; the unsent messages stay
-     * parked.
+     * second). Once a message has failed again, the remaining ones are {@linkplain #forecast(Filter) forecast} before they
+     * are sent, and those that would fail stay parked. The redrive stops when ten more messages have failed nevertheless,
+     * or when this instance stops or crashes; the unsent messages stay parked.
      *
      * @param force see {@link #redrive(UUID, boolean, String)}
      * @param actor who performs the action, for the audit log
@@ -300,7 +301,28 @@ public final class DeadLetters implements AutoCloseable {
      * @throws SQLException if the database is unavailable, or a group of up to 100 messages takes more than 60 seconds
      */
     public Forecast forecast(Filter filter) throws SQLException, InterruptedException {
-        return Forecast.of(filter, rows, database, trial);
+        return forecast(filter, false);
+    }
+
+    /**
+     * Like {@link #forecast(Filter)}, for a redrive with or without {@code force}.
+     *
+     * @param force see {@link #redrive(UUID, boolean, String)}
+     */
+    public Forecast forecast(Filter filter, boolean force) throws SQLException, InterruptedException {
+        List<UUID> ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
+        return forecast(ids, force);
+    }
+
+    Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {
+        return Forecast.of(ids, rows, database, trial, letter -> {
+            if (MessageSize.wholeBody(letter.properties()).isPresent()) {
+                return Optional.of("the body is truncated and must be edited first");
+            }
+            return !force && letter.firstFailedAt().isBefore(now().minus(settings.inboxKeeps()))
+                    ? Optional.of("older than the inbox's retention period, so a redrive requires force")
+                    : Optional.empty();
+        });
     }
 
     /**

@@ -4,17 +4,19 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -68,10 +70,15 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
         return words.toString();
     }
 
-    static Forecast of(Filter filter, DeadLetterRows rows, DataSource database, Trial trial)
+    /** @param refusal why a redrive would not send a dead letter at all */
+    static Forecast of(
+            List<UUID> selected,
+            DeadLetterRows rows,
+            DataSource database,
+            Trial trial,
+            Function<DeadLetter, Optional<String>> refusal)
             throws SQLException, InterruptedException {
-        var ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()))
-                .iterator();
+        var ids = selected.iterator();
         var failing = new TreeMap<String, Long>();
         long matching = 0;
         long skipped = 0;
@@ -83,8 +90,17 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
                 }
             }
             matching += letters.size();
-            var tried = letters.stream().filter(letter -> !trial.skips(letter)).toList();
-            skipped += letters.size() - tried.size();
+            var tried = new ArrayList<DeadLetter>();
+            for (DeadLetter letter : letters) {
+                Optional<String> refused = refusal.apply(letter);
+                if (refused.isPresent()) {
+                    failing.merge(refused.get(), 1L, Long::sum);
+                } else if (trial.skips(letter)) {
+                    skipped++;
+                } else {
+                    tried.add(letter);
+                }
+            }
             outcome(trial.of(tried)).forEach(reason -> failing.merge(reason, 1L, Long::sum));
         }
         return new Forecast(matching, Collections.unmodifiableMap(failing), skipped);

@@ -46,8 +46,8 @@ public record Redrive(
         /** All messages that could be redriven were handled. */
         DONE,
         /**
-         * Ended early, for example because a message failed again or was not handled within 60 seconds. The unsent
-         * messages are still parked.
+         * Ended with messages that are still parked, for example because they failed again or would have, or because a
+         * message was not handled within 60 seconds.
          */
         STOPPED
     }

@@ -31,6 +31,9 @@ final class Redrives implements AutoCloseable {
     /** So long a stage may wait until all it has sent is handled or parked again. */
     private static final Duration ANSWER = Duration.ofSeconds(60);
 
+    /** Failures that no forecast predicted, such as those of a non-transactional handler, after which a redrive stops. */
+    private static final int MAX_UNPREDICTED_FAILURES = 10;
+
     /** One that was not heard of for so long has died with its process. */
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
@@ -119,6 +122,12 @@ final class Redrives implements AutoCloseable {
                         .build());
         private long sent;
         private long handled;
+        private long stillParked;
+        private int unpredictedFailures;
+        private @Nullable String firstProblem;
+
+        /** Whether a message has failed again. A forecast calls the handlers, so none is made without that reason. */
+        private boolean isForecasting;
 
         Run(UUID id, List<UUID> ids, String byWhom, boolean force) {
             this.id = id;
@@ -135,10 +144,14 @@ final class Redrives implements AutoCloseable {
                 while (from < ids.size()) {
                     int size = from == 0 ? 1 : from == 1 ? 10 : rate;
                     int to = Math.min(ids.size(), from + size);
-                    awaitAnswers(send(ids.subList(from, to)));
+                    redrive(ids.subList(from, to));
                     from = to;
                 }
-                end(Redrive.Status.DONE, "all messages that could be redriven were handled");
+                if (firstProblem == null) {
+                    end(Redrive.Status.DONE, "all messages that could be redriven were handled");
+                } else {
+                    end(Redrive.Status.STOPPED, "%s still parked; %s".formatted(stillParked, firstProblem));
+                }
             } catch (StoppedException e) {
                 end(Redrive.Status.STOPPED, e.getMessage());
             } catch (SQLException | RuntimeException e) {
@@ -149,23 +162,61 @@ final class Redrives implements AutoCloseable {
             }
         }
 
+        private void redrive(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
+            requireRunning();
+            long wouldFail = isForecasting ? predictedFailures(stage) : 0;
+            if (wouldFail == stage.size()) {
+                stillParked += wouldFail;
+                keep(Redrive.Status.RUNNING, null);
+            } else if (wouldFail > 0) {
+                // A forecast does not name the dead letters that fail, and each may depend on those before it.
+                for (UUID letter : stage) {
+                    redrive(List.of(letter));
+                }
+            } else {
+                int failures = awaitAnswers(send(stage));
+                unpredictedFailures += isForecasting ? failures : 0;
+                isForecasting |= failures > 0;
+                if (unpredictedFailures >= MAX_UNPREDICTED_FAILURES) {
+                    throw new StoppedException("too many messages failed; " + firstProblem);
+                }
+            }
+        }
+
+        private long predictedFailures(List<UUID> stage) throws SQLException, InterruptedException {
+            Forecast forecast = letters.forecast(stage, force);
+            return forecast.matching() - forecast.handled() - forecast.skipped();
+        }
+
+        private void requireRunning() throws StoppedException {
+            if (stopping.isDone()) {
+                throw new StoppedException("the service stopped");
+            }
+        }
+
+        private void staysParked(@Nullable String problem) {
+            stillParked++;
+            if (firstProblem == null) {
+                firstProblem = problem;
+            }
+        }
+
         /** Returns those that may be on their way, by whoever sent them. */
         private List<UUID> send(List<UUID> stage) throws SQLException, StoppedException {
             var underWay = new ArrayList<>(stage);
             for (UUID letter : stage) {
-                if (stopping.isDone()) {
-                    throw new StoppedException("the service stopped");
-                }
+                requireRunning();
                 limiter.acquirePermission();
                 try {
                     letters.redrive(letter, force, byWhom);
                     sent++;
                     keep(Redrive.Status.RUNNING, null);
                 } catch (RefusedException e) {
-                    if (e.reason() == Reason.INCOMPLETE) {
+                    if (e.reason() != Reason.NOT_PARKED) {
                         underWay.remove(letter);
-                    } else if (e.reason() != Reason.NOT_PARKED) {
-                        throw new StoppedException(e.getMessage());
+                    }
+                    if (e.reason() == Reason.OLDER_THAN_INBOX) {
+                        staysParked(e.getMessage());
                     }
                     log.info("Redrive {} skipped a dead letter: {}", id, e.getMessage());
                 }
@@ -173,22 +224,25 @@ final class Redrives implements AutoCloseable {
             return underWay;
         }
 
-        private void awaitAnswers(List<UUID> open) throws SQLException, InterruptedException, StoppedException {
+        /** Returns the number of messages that failed again. */
+        private int awaitAnswers(List<UUID> open) throws SQLException, InterruptedException, StoppedException {
             Instant until = clock.instant().plus(ANSWER);
+            int failures = 0;
             while (true) {
                 for (UUID one : List.copyOf(open)) {
                     DeadLetter letter = letters.find(one, 0);
                     if (letter.status() == Status.PARKED) {
-                        throw new StoppedException("dead letter %s failed again: %s".formatted(one, letter.reason()));
-                    }
-                    if (letter.status() != Status.REDRIVEN) {
+                        open.remove(one);
+                        failures++;
+                        staysParked("dead letter %s failed again: %s".formatted(one, letter.reason()));
+                    } else if (letter.status() != Status.REDRIVEN) {
                         open.remove(one);
                         handled++;
                         keep(Redrive.Status.RUNNING, null);
                     }
                 }
                 if (open.isEmpty()) {
-                    return;
+                    return failures;
                 }
                 if (clock.instant().isAfter(until)) {
                     throw new StoppedException("%s messages were neither handled nor parked again within %s"

@@ -289,7 +289,7 @@ class DeadLettersIT {
     }
 
     @Test
-    void the_canary_that_fails_again_stops_the_rest_where_it_is() throws Exception {
+    void after_a_failed_canary_nothing_is_sent_that_would_fail_too() throws Exception {
         for (int i = 0; i < 30; i++) {
             parkedAmount(0);
         }
@@ -300,6 +300,43 @@ class DeadLettersIT {
         assertThat(ended.outcome()).contains("failed again").contains("nothing to add");
         await().until(() -> letters.parked() == 30);
         assertThat(all()).filteredOn(letter -> letter.attempts() == 2).hasSize(1);
+    }
+
+    @Test
+    void a_redrive_handles_what_its_forecast_predicted_wherever_the_unfixed_dead_letters_are() throws Exception {
+        List<Integer> fixed = List.of(0, 3, 0, 0, 5, 0);
+        for (int amount : fixed) {
+            Message bad = parkedAmount(0);
+            DeadLetter letter = awaitParked(bad);
+            String body =
+                    new String(bad.body(), StandardCharsets.UTF_8).replace("\"amount\":0", "\"amount\":" + amount);
+            if (amount > 0) {
+                letters.edit(letter.id(), withBody(letter.version(), body.getBytes(StandardCharsets.UTF_8)), "ann");
+            }
+        }
+        assertThat(letters.forecast(ALL).handled()).isEqualTo(2);
+
+        Redrive ended = awaitEnd(letters.redrive(ALL, false, "ann"));
+
+        assertThat(ended.handled()).isEqualTo(2);
+        assertThat(ended.sent()).isEqualTo(3);
+        assertThat(ended.status()).isEqualTo(Redrive.Status.STOPPED);
+        assertThat(ended.outcome()).startsWith("4 still parked").contains("nothing to add");
+        assertThat(totalsOnceRelayed()).containsExactly(3L, 8L);
+    }
+
+    @Test
+    void forecast_and_redrive_agree_on_a_dead_letter_that_is_older_than_the_inbox() throws Exception {
+        Message bad = parkedAmount(0);
+        DeadLetter letter = awaitParked(bad);
+        String body = new String(bad.body(), StandardCharsets.UTF_8).replace("\"amount\":0", "\"amount\":4");
+        letters.edit(letter.id(), withBody(letter.version(), body.getBytes(StandardCharsets.UTF_8)), "ann");
+        clock.advance(Duration.ofDays(31));
+
+        assertThat(letters.forecast(ALL).toString()).startsWith("0 of 1").contains("requires force");
+        assertThat(awaitEnd(letters.redrive(ALL, false, "ann")).handled()).isZero();
+        assertThat(letters.forecast(ALL, true).handled()).isOne();
+        assertThat(awaitEnd(letters.redrive(ALL, true, "ann")).handled()).isOne();
     }
 
     @Test

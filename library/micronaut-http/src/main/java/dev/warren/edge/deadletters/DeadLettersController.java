@@ -106,7 +106,8 @@ class DeadLettersController {
 
     /**
      * Redrives all parked dead letters that match the filter. The redrive runs in the background. It sends one message
-     * as a canary, then ten, then the rest at a limited rate. It stops when a message fails again.
+     * as a canary, then ten, then the rest at a limited rate. Once a message has failed again, it sends only
+     * those that a forecast does not expect to fail.
      */
     @Post("/redrive")
     @Consumes(MediaType.ALL)
@@ -140,9 +141,12 @@ class DeadLettersController {
      * still takes effect.
      */
     @Get("/forecast")
-    ForecastView forecast(@Nullable @QueryValue String type, @Nullable @QueryValue String reason)
+    ForecastView forecast(
+            @Nullable @QueryValue String type,
+            @Nullable @QueryValue String reason,
+            @QueryValue(defaultValue = "false") boolean force)
             throws SQLException, InterruptedException {
-        var forecast = letters().forecast(filter(null, type, reason));
+        var forecast = letters().forecast(filter(null, type, reason), force);
         return new ForecastView(forecast.matching(), forecast.handled(), forecast.failing(), forecast.toString());
     }
 

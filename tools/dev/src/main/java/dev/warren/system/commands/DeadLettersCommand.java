@@ -188,10 +188,13 @@ public final class DeadLettersCommand extends WritingCommand {
     }
 
     @Command(name = "forecast", description = "Predict the result of redrive --all without changing anything.")
-    int forecast(@Mixin Holders holders, @Mixin Matching which) {
+    int forecast(
+            @Mixin Holders holders,
+            @Mixin Matching which,
+            @Option(names = "--force", description = "Predict the result of redrive --all --force.") boolean force) {
         holders.letters()
                 .forEach((service, letters) ->
-                        out().println(service + ": " + letters.forecast(which.filter(Optional.empty()))));
+                        out().println(service + ": " + letters.forecast(which.filter(Optional.empty()), force)));
         return 0;
     }
 
@@ -214,8 +217,8 @@ public final class DeadLettersCommand extends WritingCommand {
     @Command(
             name = "redrive",
             description = "Send dead letters back to their service to be handled again. With --all, one"
-                    + " is sent first, then ten, then the rest, and the redrive stops when one fails"
-                    + " again.",
+                    + " is sent first, then ten, then the rest. Once one has failed again, those that"
+                    + " the forecast expects to fail stay parked.",
             exitCodeListHeading = "Exit codes:%n",
             exitCodeList = {"0:all dead letters were handled", "1:a dead letter failed again or could not be sent"})
     int redrive(

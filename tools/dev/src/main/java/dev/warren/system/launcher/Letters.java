@@ -29,7 +29,7 @@ public sealed interface Letters permits Letters.AtEdge, StoredLetters {
     JsonNode progress(UUID redrive);
 
     /** What a redrive of many would do, in words. */
-    String forecast(Filter which);
+    String forecast(Filter which, boolean force);
 
     /** Of a service that answers for them itself. */
     record AtEdge(Edge edge) implements Letters {
@@ -67,8 +67,8 @@ public sealed interface Letters permits Letters.AtEdge, StoredLetters {
         }
 
         @Override
-        public String forecast(Filter which) {
-            return done(() -> edge.get("/dead-letters/forecast?" + query(which)))
+        public String forecast(Filter which, boolean force) {
+            return done(() -> edge.get("/dead-letters/forecast?" + (force ? "force=true" : "") + query(which)))
                     .get("summary")
                     .asText();
         }

@@ -23,10 +23,12 @@ import dev.warren.messaging.retention.RetentionSettings;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import javax.sql.DataSource;
 
 /** Of a service that has the engine as a library, and no HTTP API of ours: in its own tables. Its outbox's sweep sends what is redriven here. */
@@ -42,6 +44,20 @@ record StoredLetters(DeadLetters letters) implements Letters {
         T answer() throws SQLException;
     }
 
+    /** The service's handlers run in another process. */
+    private record NoTrial() implements Forecast.Trial {
+
+        @Override
+        public boolean skips(DeadLetter letter) {
+            return true;
+        }
+
+        @Override
+        public Future<List<String>> of(List<DeadLetter> none) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+    }
+
     /** Empty if the database has no dead letters of the engine. */
     static Optional<Letters> in(DataSource database, Participant participant) {
         if (done(() -> Sql.select(database, "select where to_regclass('dead_letter_audit') is not null", row -> true))
@@ -53,10 +69,8 @@ record StoredLetters(DeadLetters letters) implements Letters {
                 Settings.read(RetentionSettings.class, usual).inbox(),
                 Settings.read(DeadLetterSettings.class, usual).redriveRate(),
                 Privacy.NONE);
-        Forecast.Trial none = some -> CompletableFuture.failedFuture(new IllegalStateException(
-                "Cannot test dead letters against the service's handlers, because they run in another process"));
         return Optional.of(new StoredLetters(
-                new DeadLetters(participant, database, swept -> {}, none, settings, Clock.systemUTC())));
+                new DeadLetters(participant, database, swept -> {}, new NoTrial(), settings, Clock.systemUTC())));
     }
 
     @Override
@@ -100,7 +114,7 @@ record StoredLetters(DeadLetters letters) implements Letters {
     }
 
     @Override
-    public String forecast(Filter which) {
+    public String forecast(Filter which, boolean force) {
         return "no forecast is available from the command line. Call warren.deadLetters().forecast(…) in"
                 + " the service.";
     }
