@@ -75,7 +75,9 @@ final class Facts {
     /** The same of any aggregate; only orders have operators who wish so. */
     List<Event> stepsOf(Aggregate aggregate) {
         List<Event> life = lives.getOrDefault(aggregate, List.of());
-        if (!resent.contains(aggregate.id()) || !aggregate.noun().equals("order")) {
+        // Without a record of the clients' requests, any order may have been resent.
+        boolean mayBeResent = evidence.calls().isEmpty() || resent.contains(aggregate.id());
+        if (!mayBeResent || !aggregate.noun().equals("order")) {
             return life;
         }
         var steps = new ArrayList<Event>();

@@ -9,6 +9,7 @@ import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
 import dev.warren.system.check.Traffic.Poison;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,11 @@ class BenefitOfTheDoubtTest {
         var order = first(run.orders, it -> it.status().equals(status));
         sayAgain(order, type, after);
         assertThat(Checker.check(run.evidence())).as("if nobody asked").isNotEmpty();
+
+        assertThat(Checker.check(with(run.evidence(), "calls", Optional.empty()))
+                        .isEmpty())
+                .as("if the requests were not recorded")
+                .isEqualTo(isFine);
 
         anOperatorResends(order);
         assertThat(Checker.check(run.evidence()).isEmpty()).isEqualTo(isFine);
