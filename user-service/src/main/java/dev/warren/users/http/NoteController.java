@@ -3,6 +3,7 @@ package dev.warren.users.http;
 import com.fasterxml.uuid.NoArgGenerator;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
@@ -11,6 +12,7 @@ import dev.warren.events.OrderId;
 import dev.warren.users.storage.Notes;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -25,6 +27,7 @@ import jakarta.validation.constraints.Pattern;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.UUID;
 
 /** Support's notes on a user's orders. */
 @Controller("/users/{id}/notes")
@@ -55,13 +58,23 @@ class NoteController {
     @Post
     @ApiResponse(responseCode = "201", description = "The note is saved.", useReturnTypeSchema = true)
     HttpResponse<Notes.Note> addNote(String id, @Body @Valid NewNote body, Caller caller) throws SQLException {
+        UUID user = Ids.parse("id", id);
+        if (!notes.isOrderOf(user, body.orderId().value())) {
+            throw new ProblemException(
+                            HttpStatus.NOT_FOUND,
+                            Codes.NOT_FOUND,
+                            ("User %s has no order %s. Check both IDs; if the order was placed just now, try again in"
+                                            + " a few seconds")
+                                    .formatted(user, body.orderId()))
+                    .at("orderId", body.orderId().value());
+        }
         var note = new Notes.Note(
                 ids.generate(),
                 body.orderId().value(),
                 body.text(),
                 caller.name(),
                 Instant.ofEpochMilli(clock.millis()));
-        if (!notes.add(Ids.parse("id", id), note)) {
+        if (!notes.add(user, note)) {
             throw ProblemException.notFound("user", id);
         }
         return HttpResponse.created(note);

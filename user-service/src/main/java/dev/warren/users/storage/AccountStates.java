@@ -150,6 +150,7 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
             var ids = Sql.array("uuid", erased, it -> it.after().id().value());
             Sql.update(transaction, FORGET, ids);
             Sql.update(transaction, "delete from notes where user_id = any(?)", ids);
+            Sql.update(transaction, Notes.DELETE_MISFILED, ids);
         }
         ReservationRows.TABLE.save(transaction, reservations);
         REGISTRATIONS.save(transaction, registrations);

@@ -17,6 +17,12 @@ public final class Notes {
     private static final String ADD =
             "insert into notes select ?, user_id, ?, ?, ?, ? from accounts where user_id = ? and name is not null for share";
 
+    /** Stored data can contain notes on these users' orders that are filed under another user. */
+    static final String DELETE_MISFILED =
+            "delete from notes n using reservations r where r.order_id = n.order_id and r.user_id = any(?)";
+
+    private static final String ORDER = "select from reservations where order_id = ? and user_id = ?";
+
     private static final String PAGE =
             "select id, order_id, text, by_whom, at from notes where user_id = ? and id < ? order by id desc limit ?";
 
@@ -29,6 +35,11 @@ public final class Notes {
     /** A support note on an order. The customer cannot see it. */
     @Introspected
     public record Note(UUID id, UUID orderId, String text, String byWhom, Instant at) {}
+
+    /** Whether this service has received an order with that id from the user. An order never changes its user. */
+    public boolean isOrderOf(UUID user, UUID order) throws SQLException {
+        return !Sql.select(database, ORDER, row -> true, order, user).isEmpty();
+    }
 
     /** @return false if there is no such user, or no more */
     public boolean add(UUID user, Note note) throws SQLException {

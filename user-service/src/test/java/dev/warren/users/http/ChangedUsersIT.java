@@ -12,6 +12,8 @@ import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.users.Fixtures;
 import dev.warren.users.Surroundings;
+import dev.warren.users.storage.Notes;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -48,6 +50,49 @@ class ChangedUsersIT {
         assertThat(get(ada).json()).isEqualTo(user);
         surroundings.awaitEvents(
                 ada.value(), "user.registered.v1 1", "user.credit-limit-changed.v1 2", "user.updated.v1 3");
+    }
+
+    @Test
+    void a_note_is_accepted_only_on_an_order_of_that_user() throws Exception {
+        UserId buyer = register();
+        UserId other = register();
+        OrderId order = placedBy(buyer);
+
+        addNote(other, order).problem(404, "NOT_FOUND");
+        addNote(buyer, Surroundings.newOrder()).problem(404, "NOT_FOUND");
+        addNote(buyer, order).json(201);
+
+        assertThat(notesOf(buyer)).containsExactly(order.toString());
+        assertThat(notesOf(other)).isEmpty();
+    }
+
+    @Test
+    void a_stored_note_under_another_user_is_erased_with_the_owner_of_its_order() throws Exception {
+        UserId buyer = register();
+        UserId other = register();
+        var note = new Notes.Note(UUID.randomUUID(), placedBy(buyer).value(), "Moved house", "support", Instant.now());
+        service.bean(Notes.class).add(other.value(), note);
+        assertThat(notesOf(other)).hasSize(1);
+
+        client.send("DELETE", "/users/" + buyer, "");
+
+        await().until(() -> notesOf(other).isEmpty());
+    }
+
+    private OrderId placedBy(UserId user) throws Exception {
+        OrderId order = Surroundings.newOrder();
+        surroundings.place(order, user, Fixtures.TOTAL);
+        await().until(() -> surroundings.heardOf(order.value()).size() == 1);
+        return order;
+    }
+
+    private TestClient.Answer addNote(UserId user, OrderId order) {
+        return client.post(
+                "/users/" + user + "/notes", "{\"orderId\":\"%s\",\"text\":\"Wrong size\"}".formatted(order));
+    }
+
+    private List<String> notesOf(UserId user) {
+        return client.get("/users/" + user + "/notes").json(200).findValuesAsText("orderId");
     }
 
     @Test
