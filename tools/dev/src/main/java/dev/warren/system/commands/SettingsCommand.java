@@ -8,6 +8,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -146,6 +147,23 @@ public final class SettingsCommand extends WritingCommand {
                     "--service must be one of %s but was %s. For a custom service, add --own."
                             .formatted(String.join(", ", services), service));
         }
+        List<String> owners = owners(setting);
+        if (service != null && !owners.isEmpty() && !owners.contains(service)) {
+            throw new LocalException(
+                    "SETTING_REFUSED",
+                    "%s has no setting %s. Use --service %s, or omit --service"
+                            .formatted(service, setting, String.join(" or ", owners)));
+        }
+    }
+
+    /** The services whose code declares the setting; empty if a library does, so that every service has it. */
+    private static List<String> owners(String setting) {
+        return Changeable.declaringRecord(setting).stream()
+                .map(type -> "target/classes/" + type.getName().replace('.', '/') + ".class")
+                .flatMap(classFile -> SystemTopology.SERVICES.stream()
+                        .filter(it -> Files.exists(it.folder().resolve(classFile))))
+                .map(it -> it.participant().name())
+                .toList();
     }
 
     private int show(List<Change> changes, List<String> refused) {

@@ -53,6 +53,16 @@ class SettingsCommandTest {
     }
 
     @Test
+    void a_setting_is_accepted_only_for_a_service_that_has_it() {
+        assertThat(run("set orders.credit-deadline 9s --service notification-service"))
+                .contains("SETTING_REFUSED", "notification-service has no setting", "--service order-service");
+        assertThat(folder).isEmptyDirectory();
+
+        assertThat(run("set orders.credit-deadline 9s --service order-service")).contains("= 9s for order-service");
+        assertThat(run("set edge.rate-limit.burst 9 --service user-service")).contains("= 9 for user-service");
+    }
+
+    @Test
     void who_changed_what_is_kept() {
         run("set orders.open-limit 7 --by ada --why sale");
         assertThat(run("list")).contains("orders.open-limit = 7");

@@ -42,6 +42,11 @@ public final class Changeable {
         return setting.startsWith(LogLevels.PREFIX) || RECORDS.containsKey(setting);
     }
 
+    /** The record that has the setting; empty for a log level and for an unknown setting. */
+    public static Optional<Class<?>> declaringRecord(String setting) {
+        return Optional.ofNullable(RECORDS.get(setting)).map(BeanIntrospection::getBeanType);
+    }
+
     /**
      * Checks a value by the code that checks it at a start. Settings that are unknown here pass: they may be another service's.
      *

@@ -105,9 +105,19 @@ final class FollowedFile implements LiveSettings {
             }
         }
         next.forEach((setting, change) -> {
-            if (!change.equals(current.get(setting)) && Changeable.includes(setting)) {
+            if (change.equals(current.get(setting))) {
+                return;
+            }
+            if (Changeable.includes(setting)) {
                 log.info("Setting applied: {}", change);
                 levels.set(setting, change.value());
+            } else if (change.service() != null) {
+                log.error(
+                        "SETTING_REFUSED: {} has no setting {} that can be changed at runtime. Unset it; these"
+                                + " settings can be changed: {}",
+                        service,
+                        setting,
+                        Changeable.names());
             }
         });
         current = next;
