@@ -31,8 +31,12 @@ public final class TokenCommand extends WritingCommand {
 
         @Option(
                 names = "--support",
-                description = "Create a token for a support agent, who can read and cancel the orders of any customer.")
-        private boolean support;
+                paramLabel = "NAME",
+                arity = "0..1",
+                fallbackValue = "support",
+                description = "Create a token for a support agent, who can read and cancel the orders of any customer."
+                        + " The optional NAME identifies the agent in notes and audit logs (default: support).")
+        private String support;
 
         @Option(
                 names = "--listener",
@@ -90,12 +94,23 @@ public final class TokenCommand extends WritingCommand {
             return signer.customer(who.user, time());
         }
         if (who.registrant != null) {
-            return signer.registrant(who.registrant, time());
+            return signer.registrant(name("--registrant", who.registrant), time());
         }
         if (who.listener != null) {
-            return signer.listener(who.listener, time());
+            return signer.listener(name("--listener", who.listener), time());
         }
-        return who.support ? signer.support("support", time()) : signer.operator("operator", time());
+        if (who.support != null) {
+            return signer.support(name("--support", who.support), time());
+        }
+        return signer.operator("operator", time());
+    }
+
+    private static String name(String option, String name) {
+        if (name.isBlank() || name.chars().anyMatch(Character::isISOControl)) {
+            throw new LocalException(
+                    "BAD_OPTION", "the NAME of %s must be one line of text but was \"%s\"".formatted(option, name));
+        }
+        return name;
     }
 
     private static TokenSigner ofThisSystem() {

@@ -251,7 +251,7 @@ public final class Up implements Callable<Integer> {
                                 + "  use it with curl --cacert FILE, or import it into your browser");
             }
             if (state.secured()) {
-                rows.put("tokens", "./warren token --operator, --support, --listener NAME or --user ID");
+                rows.put("tokens", "./warren token --operator, --support NAME, --listener NAME or --user ID");
             }
             return rows.entrySet().stream()
                     .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))
