@@ -34,6 +34,11 @@ public record LocalTokens(Home home) {
         }
     }
 
+    /** Lets a custom service register for as long as a local system can be expected to run. */
+    String registrant(String service) {
+        return signer(secretFile()).registrant(service, Duration.ofDays(365));
+    }
+
     /** What our own commands show to services that ask for a token. */
     Optional<String> ours(State state) {
         return state.secured() ? Optional.of(signer(secretFile()).operator("warren", A_DAY)) : Optional.empty();

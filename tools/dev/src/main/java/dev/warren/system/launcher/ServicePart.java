@@ -144,6 +144,9 @@ public final class ServicePart {
             environment.put(
                     "EDGE_SECURITY_SECRET_FILE",
                     new LocalTokens(home).secretFile().toString());
+            if (!service.described().isOfEngine() && System.getenv("TOKEN") == null) {
+                environment.put("TOKEN", new LocalTokens(home).registrant(service.label()));
+            }
         }
         environment.put("NOTIFICATIONS_SMTP_HOST", "127.0.0.1");
         environment.put("NOTIFICATIONS_SMTP_PORT", Integer.toString(state.mail().smtpPort()));
@@ -197,6 +200,26 @@ public final class ServicePart {
         return new LocalException(
                 "SERVICE_NOT_READY",
                 instance.label() + " " + fate + ". Last lines of " + log + ":" + Detached.logTail(log));
+    }
+
+    /** Call before the instances are started. */
+    GuestRegistration watchRegistrations(Scale scale) {
+        return new GuestRegistration(
+                scale.instances().stream()
+                        .filter(instance -> instance.service().equals(Service.ORDER))
+                        .map(instance -> home.log(instance.label()))
+                        .toList(),
+                GuestRegistration.GRACE);
+    }
+
+    /** See {@link GuestRegistration#await}. The service may register under any name, so its port identifies it. */
+    boolean awaitRegistration(Instance guest, State state, GuestRegistration registration) {
+        Edge gateway = edge(Service.ORDER.port(), state);
+        String port = "@" + state.run(guest).port();
+        return registration.await(
+                guest.service().described().participant(),
+                home.log(guest.label()),
+                () -> gateway.known().keySet().stream().anyMatch(it -> it.endsWith(port)));
     }
 
     /** Blocks until every instance that stands on the engine lists every other. */

@@ -56,8 +56,9 @@ public final class Startup {
                 return StripePart.URL.toString();
             });
         }
+        GuestRegistration registration = parts.services().watchRegistrations(scale);
         missing.forEach(this::start);
-        scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance)));
+        scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
         steps.step("registry", this::acquainted);
         return state;
     }
@@ -122,14 +123,17 @@ public final class Startup {
                 instance, undo.starting(() -> parts.services().start(instance, state), parts.services()::stop)));
     }
 
-    private String ready(Instance instance) {
+    private String ready(Instance instance, GuestRegistration registration) {
         parts.services().awaitReady(instance, state, steps::note);
-        return "ready, " + state.url(state.run(instance).port());
+        boolean mayRegister = !instance.service().described().isOfEngine() && !before.runs(instance);
+        boolean isUnregistered = mayRegister && !parts.services().awaitRegistration(instance, state, registration);
+        return "ready, " + state.url(state.run(instance).port())
+                + (isUnregistered ? " (not registered, so the gateway does not route to it)" : "");
     }
 
     private String acquainted() {
         parts.services().awaitAcquaintance(state);
-        return "all instances are registered";
+        return "the gateways know each other";
     }
 
     private void reached(State next) {

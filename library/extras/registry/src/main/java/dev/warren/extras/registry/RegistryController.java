@@ -6,6 +6,7 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.proxies.Proxies;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.edge.services.EveryEdge;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.registry.Instance;
@@ -21,6 +22,7 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Put;
 import io.micronaut.security.annotation.Secured;
 import io.micronaut.security.authentication.Authentication;
+import io.micronaut.web.router.Router;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import java.time.Clock;
@@ -35,14 +37,16 @@ import java.util.concurrent.CompletionStage;
 @Secured(Roles.OPERATOR)
 class RegistryController {
 
-    private static final String NAME = "[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?";
+    static final String NAME = "[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?";
     private static final int MOST_INSTANCES = 100;
 
     private final Messaging messaging;
     private final Proxies proxies;
+    private final Router router;
     private final Clock clock;
 
-    RegistryController(Messaging messaging, Proxies proxies, Clock clock) {
+    RegistryController(Messaging messaging, Proxies proxies, Router router, Clock clock) {
+        this.router = router;
         this.messaging = messaging;
         this.proxies = proxies;
         this.clock = clock;
@@ -58,11 +62,12 @@ class RegistryController {
     @ApiResponse(responseCode = "200", description = "The instance is registered.")
     @ApiResponse(
             responseCode = "409",
-            description = "Another service uses this name or path (NAME_TAKEN), or the service has"
+            description = "The name is a built-in path or is used by another service (NAME_TAKEN), or the service has"
                     + " reached its limit of instances (TOO_MANY_INSTANCES).")
     CompletionStage<Lease> registerInstance(
             HttpRequest<?> http, String name, @Valid @Body Registration registration, Caller caller) {
         requireOwn(name, caller, http);
+        requireNotBuiltIn(name);
         List<Instance> live = registry().instances();
         requireFree(name, live);
         // Without the zone, which means nothing elsewhere.
@@ -122,11 +127,27 @@ class RegistryController {
         }
     }
 
+    /** Every gateway answers these paths itself, so no instance announces them. */
+    private void requireNotBuiltIn(String name) {
+        boolean isBuiltIn = router.uriRoutes()
+                .filter(route -> EveryEdge.has(route.getDeclaringType()))
+                .anyMatch(route -> isBelow(name, route.getUriMatchTemplate().toPathString()));
+        if (isBuiltIn) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    "NAME_TAKEN",
+                    "/%s is a built-in path of every service. Choose another name".formatted(name));
+        }
+    }
+
+    private static boolean isBelow(String name, String route) {
+        return (route + "/").startsWith("/" + name + "/");
+    }
+
     /** Whoever could join a service, or take a path of it, would get its callers' tokens. */
     private static void requireFree(String name, List<Instance> live) {
         for (Instance it : live) {
-            boolean hasIt = it.service().equals(name)
-                    || it.routes().stream().anyMatch(route -> (route + "/").startsWith("/" + name + "/"));
+            boolean hasIt = it.service().equals(name) || it.routes().stream().anyMatch(route -> isBelow(name, route));
             if (hasIt && !it.profile().foreign()) {
                 throw new ProblemException(
                         HttpStatus.CONFLICT,
