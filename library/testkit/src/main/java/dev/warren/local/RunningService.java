@@ -3,12 +3,14 @@ package dev.warren.local;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.context.RuntimeBeanDefinition;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.web.router.Router;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -16,21 +18,31 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public final class RunningService implements AutoCloseable {
 
+    private static final String FROZEN_RATE_LIMIT = "test.frozen-rate-limit";
+
     /**
-     * Refuses whoever has no token of {@link TestTokens}, and soon whoever asks too much, even on a slow machine. Believes
-     * where its callers say that they come from.
+     * Requires the tokens of {@link TestTokens} and trusts forwarding headers. Each caller may send 300 requests in all:
+     * time stands still for the rate limit, so the speed of the machine does not matter.
      */
-    public static final Map<String, String> SECURED = Map.of(
-            "micronaut.security.enabled", "true",
-            "edge.security.secret", TestTokens.SECRET,
-            "edge.rate-limit.per-second", "10",
-            "edge.proxies.trusted", "127.0.0.1");
+    public static final Map<String, String> SECURED = Map.ofEntries(
+            Map.entry("micronaut.security.enabled", "true"),
+            Map.entry("edge.security.secret", TestTokens.SECRET),
+            Map.entry("edge.rate-limit.burst", "300"),
+            Map.entry(FROZEN_RATE_LIMIT, "true"),
+            Map.entry("edge.proxies.trusted", "127.0.0.1"));
 
     private final EmbeddedServer server;
     private final TestClient client;
 
     private RunningService(Map<String, Object> properties) {
-        server = ApplicationContext.run(EmbeddedServer.class, properties, "test");
+        var application = ApplicationContext.builder(properties, "test");
+        if (properties.containsKey(FROZEN_RATE_LIMIT)) {
+            LongSupplier frozen = () -> 0;
+            application.beanDefinitions(RuntimeBeanDefinition.builder(LongSupplier.class, () -> frozen)
+                    .named("rate-limit-time")
+                    .build());
+        }
+        server = application.run(EmbeddedServer.class);
         client = new TestClient(server.getURI());
     }
 

@@ -12,9 +12,9 @@ import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.AvailableByteBody;
 import io.micronaut.http.body.ByteBody;
+import io.micronaut.http.body.stream.BodySizeLimits;
 import java.io.EOFException;
 import java.util.Set;
-import reactor.core.publisher.Flux;
 
 /** What the caller is told: what the owner answers, or why it does not. Pure. */
 final class Answers {
@@ -53,8 +53,10 @@ final class Answers {
                 ? body
                 : request.byteBodyFactory()
                         .adapt(
-                                Flux.from(body.toReadBufferPublisher()).doOnCancel(() -> Upstream.drop(response)),
-                                body.expectedLength());
+                                body.toReadBufferPublisher(),
+                                BodySizeLimits.UNLIMITED,
+                                response.getHeaders(),
+                                () -> Upstream.drop(response));
     }
 
     /** More than its route lets pass. */

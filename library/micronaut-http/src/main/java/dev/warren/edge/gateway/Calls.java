@@ -18,9 +18,13 @@ import io.micronaut.http.body.ByteBody.SplitBackpressureMode;
 import io.micronaut.http.client.RawHttpClient;
 import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientException;
+import io.micronaut.http.server.netty.NettyHttpRequest;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import jakarta.inject.Singleton;
+import java.io.EOFException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -94,9 +98,14 @@ final class Calls {
         var answer = new CompletableFuture<ByteBodyHttpResponse<?>>();
         // The slower of the two readers is the copy that stays, which waits in memory: no more than max-request-size.
         var body = request.byteBody().split(SplitBackpressureMode.FASTEST);
+        var pending = new PendingCall();
         Mono.fromSupplier(copy)
-                .flatMap(sent ->
-                        Mono.from(client.exchange(sent, body, null)).doOnNext(begun -> Upstream.note(sent, begun)))
+                .doOnNext(pending::sending)
+                .flatMap(sent -> Mono.from(client.exchange(sent, body, null)).doOnNext(begun -> {
+                    pending.responded();
+                    Upstream.note(sent, begun);
+                }))
+                .doOnError(thrown -> pending.failed())
                 .map(ByteBodyHttpResponse.class::cast)
                 .doOnNext(Calls::requireAnswer)
                 .subscribe(
@@ -106,7 +115,22 @@ final class Calls {
                             }
                         },
                         answer::completeExceptionally);
+        answer.whenComplete((response, thrown) -> {
+            if (thrown != null) {
+                pending.abandon();
+            }
+        });
+        failWhenCallerLeaves(request, answer);
         return answer.orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private static void failWhenCallerLeaves(ServerHttpRequest<?> request, CompletableFuture<?> answer) {
+        if (request instanceof NettyHttpRequest<?> received) {
+            ChannelFuture closed = received.getChannelHandlerContext().channel().closeFuture();
+            ChannelFutureListener fail = it -> answer.completeExceptionally(new EOFException());
+            closed.addListener(fail);
+            answer.whenComplete((response, thrown) -> closed.removeListener(fail));
+        }
     }
 
     private Span begin(ServerHttpRequest<?> request, Instance to) {

@@ -20,9 +20,17 @@ final class Gateway {
     private final Calls calls;
     private final Breakers breakers;
     private final GatewaySettings settings;
+    private final Admission admission;
     private final MeterRegistry meters;
 
-    Gateway(Instances instances, Calls calls, Breakers breakers, GatewaySettings settings, MeterRegistry meters) {
+    Gateway(
+            Instances instances,
+            Calls calls,
+            Breakers breakers,
+            GatewaySettings settings,
+            Admission admission,
+            MeterRegistry meters) {
+        this.admission = admission;
         this.instances = instances;
         this.calls = calls;
         this.breakers = breakers;
@@ -32,11 +40,12 @@ final class Gateway {
 
     /** @return the owner's answer as soon as it begins; otherwise a {@code ProblemException}, or what kept the request from being read */
     CompletionStage<MutableHttpResponse<?>> pass(ServerHttpRequest<?> request, Target target) {
+        return admission.check(request, target).thenCompose(admitted -> forward(request, target));
+    }
+
+    private CompletionStage<MutableHttpResponse<?>> forward(ServerHttpRequest<?> request, Target target) {
         Timer.Sample begun = Timer.start(meters);
         String service = target.service();
-        if (!target.rule().letsPass()) {
-            return CompletableFuture.failedFuture(Answers.tooMany());
-        }
         if (!breakers.letPass(service)) {
             begun.stop(timer(service, Outcome.UNAVAILABLE));
             return CompletableFuture.failedFuture(Answers.away(service));

@@ -5,6 +5,7 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.netty.channel.ChannelPipelineCustomizer;
 import io.netty.channel.Channel;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,14 @@ record Upstream(Channel channel, @Nullable Object reader) {
     /** Where the client notes it on a request that it has sent. */
     private static final String CHANNEL = "netty_channel";
 
+    /** Empty until the client has a connection for the request. */
+    static Optional<Channel> channel(HttpRequest<?> sent) {
+        return sent.getAttribute(CHANNEL, Channel.class);
+    }
+
     /** To be called as the answer begins. */
     static void note(HttpRequest<?> sent, HttpResponse<?> answer) {
-        sent.getAttribute(CHANNEL, Channel.class)
+        channel(sent)
                 .ifPresent(it -> answer.setAttribute(
                         CHANNEL, new Upstream(it, it.pipeline().get(READER))));
     }

@@ -10,6 +10,7 @@ import io.micronaut.http.annotation.Body;
 import io.micronaut.http.exceptions.BufferLengthExceededException;
 import io.micronaut.http.exceptions.ContentLengthExceededException;
 import io.micronaut.http.exceptions.HttpStatusException;
+import io.micronaut.http.server.HttpServerConfiguration;
 import io.micronaut.http.server.exceptions.NotAcceptableException;
 import io.micronaut.http.server.exceptions.UnsupportedMediaException;
 import io.micronaut.web.router.exceptions.UnsatisfiedBodyRouteException;
@@ -33,8 +34,10 @@ import java.util.UUID;
 final class Problems {
 
     private final List<Mistakes> mistakes;
+    private final long maxRequestSize;
 
-    Problems(List<Mistakes> mistakes) {
+    Problems(List<Mistakes> mistakes, HttpServerConfiguration server) {
+        this.maxRequestSize = server.getMaxRequestSize();
         this.mistakes = mistakes;
     }
 
@@ -49,7 +52,7 @@ final class Problems {
             case ConstraintViolationException violated
             when !violated.getConstraintViolations().isEmpty() -> Violations.explain(violated);
             case ContentLengthExceededException large -> ofStatus(request, HttpStatus.REQUEST_ENTITY_TOO_LARGE);
-            case BufferLengthExceededException large -> ofStatus(request, HttpStatus.REQUEST_ENTITY_TOO_LARGE);
+            case BufferLengthExceededException large -> tooLarge(large.getAdvertisedLength());
             case NotAcceptableException unheard ->
                 Problem.of(
                         HttpStatus.NOT_ACCEPTABLE,
@@ -102,11 +105,7 @@ final class Problems {
                         asked + " cannot respond with a media type that the Accept header allows");
             case UNSUPPORTED_MEDIA_TYPE ->
                 Problem.of(status, Codes.UNSUPPORTED_MEDIA_TYPE, asked + " requires Content-Type application/json");
-            case REQUEST_ENTITY_TOO_LARGE ->
-                Problem.of(
-                        status,
-                        Codes.BODY_TOO_LARGE,
-                        "The request body exceeds the size limit of this service. Send a smaller body");
+            case REQUEST_ENTITY_TOO_LARGE -> tooLarge(maxRequestSize);
             case REQUEST_HEADER_FIELDS_TOO_LARGE ->
                 Problem.of(
                         status,
@@ -125,6 +124,13 @@ final class Problems {
                 .flatMap(known -> known.explain(thrown).stream())
                 .map(ProblemException::problem)
                 .findFirst();
+    }
+
+    private static Problem tooLarge(long limit) {
+        return Problem.of(
+                HttpStatus.REQUEST_ENTITY_TOO_LARGE,
+                Codes.BODY_TOO_LARGE,
+                "The request body exceeds the limit of %s bytes. Send a smaller body".formatted(limit));
     }
 
     private static Problem unavailable() {

@@ -8,6 +8,7 @@ import dev.warren.edge.settings.Live;
 import dev.warren.edge.settings.LiveSettings;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import io.github.bucket4j.TimeMeter;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.context.exceptions.ConfigurationException;
@@ -26,11 +27,13 @@ import io.micronaut.management.endpoint.health.HealthEndpoint;
 import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
+import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,27 +62,52 @@ final class Allowances {
     /** Under a new limit everybody is counted anew. */
     private record Allowance(String who, RateLimitSettings limit) {}
 
-    Allowances(Callers callers, Proxies proxies, RateLimitSettings settings, LiveSettings live) {
+    private record NanoTime(LongSupplier source) implements TimeMeter {
+
+        @Override
+        public long currentTimeNanos() {
+            return source.getAsLong();
+        }
+
+        @Override
+        public boolean isWallClockBased() {
+            return false;
+        }
+    }
+
+    /** @param nanoTime replaces {@link System#nanoTime()} in tests */
+    Allowances(
+            Callers callers,
+            Proxies proxies,
+            RateLimitSettings settings,
+            LiveSettings live,
+            @Named("rate-limit-time") @Nullable LongSupplier nanoTime) {
+        // By the machine's counter: else a clock that is set back allows nothing for as long.
+        var time = new NanoTime(nanoTime == null ? System::nanoTime : nanoTime);
         this.callers = callers;
         this.proxies = proxies;
         this.limits = live.follow(settings);
         this.buckets = Caffeine.newBuilder()
                 .maximumSize(MOST_KEPT)
+                .ticker(time::currentTimeNanos)
                 // By then it is full again, as a new one is.
                 .expireAfter(Expiry.<Allowance, Bucket>accessing((it, bucket) ->
                         Duration.ofSeconds(1 + it.limit().burst() / it.limit().perSecond())))
                 .build(it -> Bucket.builder()
                         .addLimit(limit -> limit.capacity(it.limit().burst())
                                 .refillGreedy(it.limit().perSecond(), Duration.ofSeconds(1)))
-                        // By the machine's counter: else a clock that is set back allows nothing for as long.
-                        .withNanosecondPrecision()
+                        .withCustomTimePrecision(time)
                         .build());
     }
 
     /** @return null if the request is within what its sender may ask, otherwise the answer: 429, and when to come back */
     @Nullable
     MutableHttpResponse<?> count(HttpRequest<?> request) {
-        Optional<Caller> caller = callers.of(request);
+        return count(request, callers.of(request));
+    }
+
+    @Nullable
+    MutableHttpResponse<?> count(HttpRequest<?> request, Optional<Caller> caller) {
         boolean isOperator = caller.isPresent() && caller.get().only().isEmpty();
         Optional<RouteMatch<?>> route = RouteAttributes.getRouteMatch(request);
         if (isOperator

@@ -37,7 +37,7 @@ public final class Callers {
     }
 
     /** {@link TokenVerifier} lets no customer pass whose name is not an id, and nobody without a role. */
-    private static Caller of(Authentication token) {
+    static Caller of(Authentication token) {
         Instant until = (Instant) token.getAttributes().getOrDefault(TokenVerifier.UNTIL, Instant.MIN);
         if (token.getRoles().stream().allMatch(Roles.REGISTRANT::equals)) {
             // The user that nobody is: it owns nothing, and what it asks is counted.

@@ -8,8 +8,6 @@ import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Owner;
 import dev.warren.edge.testing.Wire;
 import dev.warren.local.TestClient;
-import dev.warren.messaging.registry.Instance;
-import dev.warren.messaging.registry.Profile;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
@@ -20,7 +18,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -251,20 +248,7 @@ class RulesTest {
     @Test
     void a_foreign_instance_runs_no_script_and_gets_no_token_that_was_meant_for_an_edge() {
         Owner storage = storage();
-        Instance it = announced.all().removeFirst();
-        announced
-                .all()
-                .add(new Instance(
-                        it.service(),
-                        it.id(),
-                        it.address(),
-                        it.port(),
-                        "1",
-                        it.startedAt(),
-                        it.routes(),
-                        it.lastSeen(),
-                        it.state(),
-                        new Profile(true, true, List.of(), List.of(), List.of(), Map.of())));
+        announced.all().set(0, Announced.foreign(storage.instance()));
         assertThat(caller.get("/chat", "Authorization", "Bearer a").header("Content-Security-Policy"))
                 .startsWith("sandbox");
         caller.get("/services/storage/health", "Authorization", "Bearer b");

@@ -228,7 +228,11 @@ class RequestBodyTest {
 
         assertThat(fits).hasSize(65_536);
         sendBytes(fits, lengthIsKnown).problem(400, "WRONG_TYPE");
-        sendBytes(large, lengthIsKnown).problem(413, "BODY_TOO_LARGE");
+        assertThat(sendBytes(large, lengthIsKnown)
+                        .problem(413, "BODY_TOO_LARGE")
+                        .get("detail")
+                        .asText())
+                .contains("65536 bytes");
     }
 
     private Answer sendBytes(byte[] body, boolean lengthIsKnown) {

@@ -3,6 +3,7 @@ package dev.warren.edge.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.edge.testing.Announced;
+import dev.warren.edge.testing.Owner;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import io.micronaut.context.annotation.Property;
@@ -71,6 +72,27 @@ class RateLimitTest {
 
         firstRefused(() -> as(cecil, "/safe/page")).problem(429, "TOO_MANY_REQUESTS");
         assertThat(as(cecil, "/safe/mine").status()).isEqualTo(200);
+    }
+
+    @Test
+    void the_paths_of_a_service_that_registered_over_http_have_the_same_limits() {
+        announced.all().add(Announced.instance("carrier", "127.0.0.1", 1));
+        try (var depot = new Owner("depot", "/shelves")) {
+            announced.all().add(Announced.foreign(depot.instance()));
+            String erin = TestTokens.signed(it -> it.subject(UUID.randomUUID().toString()));
+            var ownTokens = new AtomicInteger();
+
+            int passed = refusalsBefore429(200, () -> refusedFrom("192.0.2.21", "/shelves", ""))
+                    + refusalsBefore429(200, () -> refusedFrom("192.0.2.22", "/services/depot/shelves", ""))
+                    + refusalsBefore429(
+                            200, () -> refusedFrom("192.0.2.23", "/shelves", "Bearer own" + ownTokens.addAndGet(1)))
+                    + refusalsBefore429(200, () -> refusedFrom("192.0.2.21", "/shelves", "Bearer " + erin));
+
+            assertThat(depot.asked()).hasSize(passed).hasSizeGreaterThanOrEqualTo(40);
+            for (int i = 0; i < 20; i++) {
+                assertThat(as(TestTokens.operator(), "/shelves").status()).isEqualTo(200);
+            }
+        }
     }
 
     private Answer passedOnFrom(String address) {

@@ -3,10 +3,12 @@ package dev.warren.edge.testing;
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Instance.State;
+import dev.warren.messaging.registry.Profile;
 import io.micronaut.context.annotation.Replaces;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -22,6 +24,21 @@ public final class Announced implements LiveInstances {
     @Override
     public List<Instance> all() {
         return live;
+    }
+
+    /** The same instance, as if it had registered over HTTP. */
+    public static Instance foreign(Instance it) {
+        return new Instance(
+                it.service(),
+                it.id(),
+                it.address(),
+                it.port(),
+                it.version(),
+                it.startedAt(),
+                it.routes(),
+                it.lastSeen(),
+                it.state(),
+                new Profile(true, true, List.of(), List.of(), List.of(), Map.of()));
     }
 
     /** One on this machine that is up. */
