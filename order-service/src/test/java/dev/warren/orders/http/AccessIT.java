@@ -8,16 +8,28 @@ import dev.warren.events.UserLookup.Credit;
 import dev.warren.events.UserLookup.Found;
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
+import dev.warren.local.Await;
+import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
+import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.RunningOrderService;
 import dev.warren.orders.feed.FeedClient;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.net.http.WebSocket.Listener;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -25,6 +37,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.yaml.snakeyaml.Yaml;
 
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -156,5 +169,48 @@ class AccessIT {
     private Answer place(String user, String... headers) {
         var all = Stream.concat(Stream.of("Authorization", "Bearer " + TestTokens.customer(user)), Stream.of(headers));
         return service.post("/orders", Bodies.anOrder().replace(Bodies.USER, user), all.toArray(String[]::new));
+    }
+
+    @Test
+    void the_registry_refuses_the_paths_that_every_service_has() {
+        var client = new TestClient(service.uri());
+        for (String name : List.of("health", "loggers", "dead-letters")) {
+            client.send("PUT", "/registry/" + name, "{\"port\":1}", "Authorization", "Bearer " + TestTokens.operator())
+                    .problem(409, "NAME_TAKEN");
+        }
+    }
+
+    @Test
+    void a_websocket_that_its_client_closes_ends_with_the_status_of_the_client() throws Exception {
+        var status = new CompletableFuture<Integer>();
+        try (var http = HttpClient.newHttpClient()) {
+            http.newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + TestTokens.operator())
+                    .buildAsync(URI.create("ws://" + service.uri().getAuthority() + "/events/socket"), new Listener() {
+                        @Override
+                        public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+                            status.complete(code);
+                            return null;
+                        }
+
+                        @Override
+                        public void onError(WebSocket socket, Throwable failure) {
+                            status.completeExceptionally(failure);
+                        }
+                    })
+                    .thenCompose(socket -> socket.sendClose(4002, "done"))
+                    .join();
+
+            assertThat(status).succeedsWithin(Await.LIMIT).isEqualTo(4002);
+        }
+    }
+
+    @Test
+    void the_openapi_document_states_who_is_admitted() throws Exception {
+        Object document =
+                new Yaml().load(Files.readString(Path.of("../order-service/src/main/resources/openapi.yaml")));
+
+        assertThat(new DocumentedAccess(service.uri(), service.routes()).violations(document))
+                .isEmpty();
     }
 }

@@ -7,15 +7,19 @@ import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
+import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
 import dev.warren.payments.Surroundings;
 import dev.warren.payments.storage.Payments;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.yaml.snakeyaml.Yaml;
 
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -58,5 +62,14 @@ class AccessIT {
                 .orElseThrow()
                 .id()
                 .toString();
+    }
+
+    @Test
+    void the_openapi_document_states_who_is_admitted() throws Exception {
+        Object document =
+                new Yaml().load(Files.readString(Path.of("../order-service/src/main/resources/openapi.yaml")));
+
+        assertThat(new DocumentedAccess(service.uri(), service.routes()).violations(document))
+                .isEmpty();
     }
 }

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
+import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.users.Surroundings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.yaml.snakeyaml.Yaml;
 
 /** Who may do what. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -72,5 +76,12 @@ class AccessIT {
         return registered;
     }
 
-    /** The subject of a token is a user's id. */
+    @Test
+    void the_openapi_document_states_who_is_admitted() throws Exception {
+        Object document =
+                new Yaml().load(Files.readString(Path.of("../order-service/src/main/resources/openapi.yaml")));
+
+        assertThat(new DocumentedAccess(service.uri(), service.routes()).violations(document))
+                .isEmpty();
+    }
 }

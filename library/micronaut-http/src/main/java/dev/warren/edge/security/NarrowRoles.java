@@ -1,5 +1,7 @@
 package dev.warren.edge.security;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.http.HttpRequest;
@@ -7,15 +9,18 @@ import io.micronaut.security.authentication.Authentication;
 import io.micronaut.security.rules.SecurityRule;
 import io.micronaut.security.rules.SecurityRuleResult;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 
 /** Roles that open a few operations and nothing else. A rule, because {@code @Secured} would also let them in wherever any token will do. */
 @Singleton
 @Requires(beans = SecuritySettings.class)
-final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
+@API(status = INTERNAL)
+public final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
 
     private static final Map<String, Pattern> OPENS = Map.of(
             Roles.LISTENER,
@@ -23,15 +28,24 @@ final class NarrowRoles implements SecurityRule<HttpRequest<?>> {
             Roles.REGISTRANT,
             Pattern.compile("GET /services(/[^/]+)?|GET /registry|(PUT|DELETE) /registry/.+"));
 
+    NarrowRoles() {}
+
+    /** The narrow roles that may call an operation, in alphabetical order. */
+    public static List<String> allowedAt(String method, String path) {
+        return OPENS.entrySet().stream()
+                .filter(it -> it.getValue().matcher(method + " " + path).matches())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
     @Override
     public Publisher<SecurityRuleResult> check(@Nullable HttpRequest<?> request, @Nullable Authentication caller) {
         if (request == null || caller == null || caller.getRoles().stream().noneMatch(OPENS::containsKey)) {
             return Publishers.just(SecurityRuleResult.UNKNOWN);
         }
-        String asked = request.getMethodName() + " " + request.getPath();
-        boolean isOpen = OPENS.entrySet().stream()
-                .anyMatch(it -> caller.getRoles().contains(it.getKey())
-                        && it.getValue().matcher(asked).matches());
+        boolean isOpen =
+                allowedAt(request.getMethodName(), request.getPath()).stream().anyMatch(caller.getRoles()::contains);
         return Publishers.just(isOpen ? SecurityRuleResult.ALLOWED : SecurityRuleResult.REJECTED);
     }
 

@@ -40,6 +40,7 @@ public final class OpenApi {
         }
         put(document.withObject("/components/schemas"), schemas);
         put(document.withObject("/paths"), paths);
+        new SecurityRequirements(document).complete();
         new Operations(document).complete();
         new Schemas(document).complete();
         new Examples(document).complete();

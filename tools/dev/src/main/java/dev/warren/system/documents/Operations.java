@@ -99,22 +99,18 @@ final class Operations {
     }
 
     private static Map<String, String> failures(String path, ObjectNode operation) {
+        // Even an open operation refuses an unknown parameter, an invalid token and a token with a narrow role.
         var failures = new TreeMap<>(Map.of(
+                "400", "BadRequest",
+                "401", "Unauthorized",
+                "403", "Forbidden",
                 "406", "NotAcceptable",
                 "429", "TooManyRequests",
                 "431", "HeadersTooLarge",
                 "500", "Internal",
-                "503", "Unavailable"));
-        boolean isOpen = operation.path("security").isArray()
-                && operation.path("security").isEmpty();
-        if (!isOpen) {
-            // A parameter that is not known is refused everywhere.
-            failures.put("400", "BadRequest");
-            failures.put("401", "Unauthorized");
-            failures.put("403", "Forbidden");
-            failures.put("502", "BadGateway");
-            failures.put("504", "GatewayTimeout");
-        }
+                "502", "BadGateway",
+                "503", "Unavailable",
+                "504", "GatewayTimeout"));
         if (path.contains("{")) {
             failures.put("404", "NotFound");
         }

@@ -33,9 +33,6 @@ servers:
     description: payment-service, through the gateway of the service that serves this document
   - url: services/notification-service
     description: notification-service, through the gateway of the service that serves this document
-security:
-  - bearer: []
-  - {}
 tags:
   - name: Orders
     description: Place, cancel and read orders. Placing and cancelling return before processing finishes. Handled by order-service.
@@ -99,8 +96,8 @@ paths:
   /info:
     get:
       operationId: info
+      security: [{bearer: [operator]}]
       summary: Returns the name and version of the service.
-      security: []
       responses:
         "200":
           description: The build information.
@@ -111,8 +108,8 @@ paths:
   /prometheus:
     get:
       operationId: metrics
+      security: [{bearer: [operator]}]
       summary: Returns all metrics in the Prometheus text format.
-      security: []
       responses:
         "200":
           description: The current metrics.
@@ -123,6 +120,7 @@ paths:
   /loggers:
     get:
       operationId: loggers
+      security: [{bearer: [operator]}]
       summary: Lists the loggers and their levels.
       responses:
         "200":
@@ -148,6 +146,7 @@ paths:
   /loggers/{name}:
     get:
       operationId: logger
+      security: [{bearer: [operator]}]
       summary: Returns the level of one logger.
       parameters: &logger
         - name: name
@@ -165,6 +164,7 @@ paths:
                 $ref: "#/components/schemas/Logger"
     post:
       operationId: setLogger
+      security: [{bearer: [operator]}]
       summary: Sets the level of a logger and its descendants until the instance stops.
       parameters: *logger
       requestBody:
@@ -188,7 +188,9 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
-      description: Required when security is enabled. When security is disabled, a service listens only on the loopback interface.
+      description: >-
+        Each operation lists the roles that may call it; one of them is sufficient. When security is disabled, no token
+        is required, and a service listens only on the loopback interface.
   parameters:
     id:
       name: id
