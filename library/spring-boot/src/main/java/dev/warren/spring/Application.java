@@ -7,8 +7,8 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Settings;
 import io.opentelemetry.api.OpenTelemetry;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -23,14 +23,16 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
      * Returns a builder that lacks only the database and the broker.
      *
      * @param defaultName used if {@code spring.application.name} is not set; empty if that is an error
+     * @param awaitStart runs before each effect of a saga
      */
-    WarrenBuilder describe(String defaultName) {
+    WarrenBuilder describe(String defaultName, Runnable awaitStart) {
         var builder = Warren.service(name(defaultName));
         var properties = Binder.get(environment);
         var listeners = listeners();
         ListenerMethod.addAll(listeners, builder, transactions);
-        builder.publishes(new DeclaredEvents(beans, environment)
-                .published(listeners.stream().map(ListenerMethod::event).collect(Collectors.toSet())));
+        var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
+        listeners.forEach(listener -> consumed.add(listener.event()));
+        builder.publishes(new DeclaredEvents(beans, environment).published(consumed));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
         var json = properties.bind("warren.json", ApplicationJson.Mode.class);

@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.Warren;
+import dev.warren.saga.SagaDefinition;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
@@ -25,10 +26,20 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
 
     boolean cancel(UUID id);
 
+    <T> boolean startSaga(SagaDefinition<T> saga, T data);
+
+    boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason);
+
     Warren warren();
+
+    static IllegalArgumentException unknown(SagaDefinition<?> saga) {
+        return new IllegalArgumentException(
+                "The application has no saga \"%s\". Declare its SagaDefinition as a bean".formatted(saga.name()));
+    }
 
     static IllegalStateException notStarted() {
         return new IllegalStateException("Warren has not started yet; it starts after all beans are initialized. "
-                + "Do not use WarrenTemplate in a constructor or a @PostConstruct method");
+                + "Do not use WarrenTemplate in a constructor or a @PostConstruct method, "
+                + "and inject Sagas as ObjectProvider<Sagas>");
     }
 }

@@ -23,7 +23,7 @@ record DeclaredEvents(ConfigurableListableBeanFactory beans, Environment environ
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredEvents.class);
 
-    /** @param consumed the events that have a listener */
+    /** @param consumed the events that a listener or a saga consumes */
     Class<?>[] published(Set<Class<?>> consumed) {
         Set<Class<?>> declared = scan();
         Collection<String> prefixes = Binder.get(environment)
@@ -43,7 +43,7 @@ record DeclaredEvents(ConfigurableListableBeanFactory beans, Environment environ
                 .toArray(Class<?>[]::new);
     }
 
-    /** Returns the prefixes of the events without a listener, or else the only prefix that there is. */
+    /** Returns the prefixes of the events that are not consumed, or else the only prefix that there is. */
     private static Set<String> inferPrefixes(Set<Class<?>> declared, Set<Class<?>> consumed) {
         Set<String> own = prefixes(declared.stream().filter(event -> !consumed.contains(event)));
         Set<String> all = prefixes(declared.stream());

@@ -4,6 +4,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
+import dev.warren.saga.SagaDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import java.sql.Connection;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -27,10 +29,16 @@ final class OutboxBackend implements Backend {
     private volatile @Nullable Warren warren;
 
     /** @param service called once, when all beans are initialized */
+    /** Completes when the latest start has ended. */
+    private volatile CompletableFuture<Warren> started = new CompletableFuture<>();
+
+    /** @param service describes the service, given a task that blocks until Warren has started */
     OutboxBackend(
-            ApplicationTransactions transactions, Supplier<WarrenBuilder> service, Supplier<MeterRegistry> meters) {
+            ApplicationTransactions transactions,
+            Function<Runnable, WarrenBuilder> service,
+            Supplier<MeterRegistry> meters) {
         this.transactions = transactions;
-        this.service = SingletonSupplier.of(service);
+        this.service = SingletonSupplier.of(() -> service.apply(this::awaitStart));
         this.meters = meters;
     }
 
@@ -45,11 +53,10 @@ final class OutboxBackend implements Backend {
         if (warren != null) {
             removeStaleMeters(builder.participant().name());
         }
-        var started = new CompletableFuture<Warren>();
+        started = new CompletableFuture<>();
         try {
             warren = builder.transactions(events -> {
-                        // A listener may publish, which needs the instance that is still starting.
-                        started.join();
+                        awaitStart();
                         handle(events);
                     })
                     .start();
@@ -57,7 +64,15 @@ final class OutboxBackend implements Backend {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Startup was interrupted before Warren's tables were up to date", e);
+        } finally {
+            // After a failed start, this releases the threads that still wait.
+            started.cancel(false);
         }
+    }
+
+    /** A listener or an effect may publish, which needs the instance that is still starting. */
+    private void awaitStart() {
+        started.join();
     }
 
     /** A registry keeps the first meter of each name, and these would continue to read the stopped instance. */
@@ -133,6 +148,25 @@ final class OutboxBackend implements Backend {
     @Override
     public boolean cancel(UUID id) {
         return transactions.inCurrent("cancel a scheduled event", transaction -> warren().cancel(transaction, id));
+    }
+
+    @Override
+    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
+        return transactions.inCurrent(
+                "start saga " + saga.name(), it -> running(saga).startSaga(it, saga, data));
+    }
+
+    @Override
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+        return transactions.inCurrent(
+                "cancel saga " + saga.name(), it -> running(saga).cancelSaga(it, saga, key, reason));
+    }
+
+    private Warren running(SagaDefinition<?> saga) {
+        if (!warren().sagas().names().contains(saga.name())) {
+            throw Backend.unknown(saga);
+        }
+        return warren();
     }
 
     @Override

@@ -12,8 +12,8 @@ import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** An outbox in memory. Like a table, it shows what is committed and what the caller's transaction wrote. Thread-safe. */
-final class Recording {
+/** A table in memory. It shows what is committed and what the caller's transaction wrote. Thread-safe. */
+final class Recording<E> {
 
     /** An application may also run with Warren disabled outside a test, where nothing clears the recording. */
     private static final int LIMIT = 10_000;
@@ -24,19 +24,19 @@ final class Recording {
         final UUID id;
 
         /** Null for a cancellation. */
-        final @Nullable RecordedEvent event;
+        final @Nullable E entry;
 
         final TransactionOutcome outcome = new TransactionOutcome(() -> remove(this));
 
-        Change(UUID id, @Nullable RecordedEvent event) {
+        Change(UUID id, @Nullable E entry) {
             this.id = id;
-            this.event = event;
+            this.entry = entry;
         }
     }
 
-    UUID add(RecordedEvent event) {
+    UUID add(E entry) {
         var id = UUID.randomUUID();
-        append(new Change(id, event));
+        append(new Change(id, entry));
         return id;
     }
 
@@ -60,16 +60,16 @@ final class Recording {
         changes.clear();
     }
 
-    /** Returns the events by id, oldest first. */
-    synchronized Map<UUID, RecordedEvent> visible() {
+    /** Returns the entries by id, oldest first. */
+    synchronized Map<UUID, E> visible() {
         Set<TransactionSynchronization> own = stepsThatCanStillCommit();
-        var events = new LinkedHashMap<UUID, RecordedEvent>();
+        var entries = new LinkedHashMap<UUID, E>();
         for (Change change : changes) {
             if (change.outcome.isCommitted() || own.contains(change.outcome)) {
-                events.compute(change.id, (id, before) -> change.event);
+                entries.compute(change.id, (id, before) -> change.entry);
             }
         }
-        return events;
+        return entries;
     }
 
     /** A service that fails inside a {@code @Transactional} test only marks the test's transaction for rollback. */

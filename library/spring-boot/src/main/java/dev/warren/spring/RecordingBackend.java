@@ -5,8 +5,11 @@ import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.saga.SagaDefinition;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -23,12 +26,14 @@ final class RecordingBackend implements Backend {
 
     private static final Logger log = LoggerFactory.getLogger(RecordingBackend.class);
 
-    final Recording recording = new Recording();
+    final Recording<RecordedEvent> recording = new Recording<>();
+    final RecordedSagas sagas = new RecordedSagas();
     final Application application;
 
     /** Null in a context without a database, where {@code @Transactional} has no effect. */
     private final @Nullable ApplicationTransactions transactions;
 
+    private final Map<String, Boolean> declaredSagas = new HashMap<>();
     private final boolean isSlice;
     private volatile boolean started;
     private volatile @Nullable WarrenBuilder service;
@@ -51,7 +56,7 @@ final class RecordingBackend implements Backend {
     public void start() {
         if (!started && !isSlice) {
             log.warn("warren.enabled is false: events are recorded in memory, and none are sent or received");
-            WarrenBuilder builder = application.describe("application");
+            WarrenBuilder builder = application.describe("application", () -> {});
             // It reports inconsistent listeners, as a real start would.
             var unused = builder.participant();
             published = new PublishedTypes(builder.contract());
@@ -137,6 +142,46 @@ final class RecordingBackend implements Backend {
         }
         recording.cancel(id);
         return true;
+    }
+
+    @Override
+    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
+        requireReady("start saga " + saga.name());
+        requireDeclared(saga);
+        return sagas.start(saga, data);
+    }
+
+    @Override
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+        requireReady("cancel saga " + saga.name());
+        requireDeclared(saga);
+        return sagas.cancel(saga, key, reason);
+    }
+
+    private synchronized void requireDeclared(SagaDefinition<?> saga) {
+        WarrenBuilder builder = service;
+        if (builder != null && !declaredSagas.computeIfAbsent(saga.name(), name -> hasSaga(builder, saga))) {
+            throw Backend.unknown(saga);
+        }
+    }
+
+    /** A customizer can add sagas too, and the builder shows that only by refusing a second one with the same name. */
+    private static boolean hasSaga(WarrenBuilder builder, SagaDefinition<?> saga) {
+        try {
+            builder.saga(saga);
+            return false;
+        } catch (IllegalArgumentException sameName) {
+            return true;
+        }
+    }
+
+    synchronized List<String> checkSagas(DataSource database) throws SQLException {
+        WarrenBuilder builder = service;
+        if (builder == null) {
+            throw new IllegalStateException("Sagas can be checked only in the complete application, after it has"
+                    + " started. Use a @SpringBootTest with warren.enabled=false, not a test slice");
+        }
+        return builder.database(database).checkSagas();
     }
 
     private void requireReady(String task) {

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Import;
 
 /** Provides a template that records events. The importing configuration provides the backend. */
 @Configuration(proxyBeanMethods = false)
-@Import(DomainEventsConfiguration.class)
+@Import({DomainEventsConfiguration.class, SagasConfiguration.class})
 class RecordingConfiguration {
 
     @Bean

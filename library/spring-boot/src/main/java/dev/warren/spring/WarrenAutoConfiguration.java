@@ -15,7 +15,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 /** Runs Warren on the application's own database, transactions, broker and metrics. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "warren.enabled", matchIfMissing = true)
-@Import({BrokerConfiguration.class, HealthConfiguration.class, DomainEventsConfiguration.class})
+@Import({BrokerConfiguration.class, HealthConfiguration.class, DomainEventsConfiguration.class, SagasConfiguration.class
+})
 class WarrenAutoConfiguration {
 
     WarrenAutoConfiguration(Environment environment) {
@@ -39,7 +40,8 @@ class WarrenAutoConfiguration {
         var application = new Application(beans, environment, transactions.required());
         var backend = new OutboxBackend(
                 transactions,
-                () -> broker.applyTo(application.describe("")).database(database),
+                awaitStart ->
+                        broker.applyTo(application.describe("", awaitStart)).database(database),
                 () -> meters.getIfUnique(() -> Metrics.globalRegistry));
         return new WarrenTemplate(backend, domainEvents);
     }

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.UncategorizedSQLException;
 
 /**
- * Publishes events in the application's Spring-managed transactions. The bean is auto-configured. Thread-safe.
+ * Publishes events and starts sagas in the application's Spring-managed transactions. The bean is auto-configured. Thread-safe.
  *
  * <p>It also starts and stops Warren. Listeners start after all beans are initialized, which is after the application's
  * database migrations, and before the web server. They stop after the web server has stopped.
@@ -83,6 +84,29 @@ public final class WarrenTemplate implements SmartLifecycle {
      */
     public boolean cancel(UUID id) {
         return backend.cancel(id);
+    }
+
+    /**
+     * Starts an instance of a saga as part of the current transaction, so that it starts if and only if that transaction
+     * commits. Blocks on the database, but not on the broker.
+     *
+     * @return false if an instance with the same key has already started; nothing is changed then
+     * @throws IllegalStateException if there is no active transaction, as for {@link #publish(Object)}
+     * @throws IllegalArgumentException if the application does not have this saga
+     */
+    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
+        return backend.startSaga(saga, data);
+    }
+
+    /**
+     * Cancels an instance as part of the current transaction, which compensates its steps; see
+     * {@link Warren#cancelSaga}. Exceptions are the same as for {@link #startSaga}.
+     *
+     * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
+     * @return false if the instance has already completed, failed or been cancelled
+     */
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+        return backend.cancelSaga(saga, key, reason);
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */

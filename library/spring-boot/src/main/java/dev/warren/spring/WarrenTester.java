@@ -5,10 +5,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.saga.SagaDefinition;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.springframework.util.ReflectionUtils;
 
@@ -56,9 +59,31 @@ public final class WarrenTester {
         return List.copyOf(backend.recording.visible().values());
     }
 
-    /** Forgets the events that were recorded so far. */
+    /** Returns the data of the instances that the application started, oldest first. Their steps do not run. */
+    public <T> List<T> started(SagaDefinition<T> saga) {
+        return backend.sagas.started(saga);
+    }
+
+    /** Returns the reasons for which the application cancelled instances, by the text of their keys. */
+    public Map<String, String> cancelled(SagaDefinition<?> saga) {
+        return backend.sagas.cancelled(saga);
+    }
+
+    /**
+     * Checks that the application's sagas can continue the instances in a database, for use before a deployment. It
+     * reads every active instance once and changes nothing; see {@link dev.warren.WarrenBuilder#checkSagas}.
+     *
+     * @param database the database to deploy to, which need not be the one that this context uses
+     * @return why the start would be refused, each reason with its number of instances; empty if it would not
+     */
+    public List<String> checkSagas(DataSource database) throws SQLException {
+        return backend.checkSagas(database);
+    }
+
+    /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
         backend.recording.clear();
+        backend.sagas.clear();
     }
 
     /**

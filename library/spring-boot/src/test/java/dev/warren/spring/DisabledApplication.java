@@ -10,24 +10,26 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Small contexts with {@code warren.enabled=false} that publish the invoice events of the shared jar. */
-final class DisabledApplication {
+public final class DisabledApplication {
 
     private DisabledApplication() {}
 
     @EnableTransactionManagement
     static class Transactions {}
 
-    static ApplicationContextRunner withoutDatabase() {
+    public static ApplicationContextRunner withoutEvents() {
         return new ApplicationContextRunner()
                 .withConfiguration(
                         AutoConfigurations.of(WarrenAutoConfiguration.class, WarrenDisabledAutoConfiguration.class))
-                .withPropertyValues(
-                        "warren.enabled=false",
-                        "warren.event-packages=dev.warren.spring.contracts",
-                        "warren.publishes=invoice");
+                .withPropertyValues("warren.enabled=false");
     }
 
-    static ApplicationContextRunner onH2() {
+    public static ApplicationContextRunner withoutDatabase() {
+        return withoutEvents()
+                .withPropertyValues("warren.event-packages=dev.warren.spring.contracts", "warren.publishes=invoice");
+    }
+
+    public static ApplicationContextRunner onH2() {
         var database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
         var manager = new JdbcTransactionManager(database);
         return withoutDatabase()

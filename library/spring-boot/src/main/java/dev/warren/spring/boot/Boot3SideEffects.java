@@ -6,15 +6,12 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -59,8 +56,9 @@ final class Boot3SideEffects implements ApplicationContextInitializer<Configurab
                         .filter(this::isBoots)
                         .forEach(registry::removeBeanDefinition);
             }
-            // It would take the application down with the broker, although the outbox keeps the events meanwhile.
-            if (isBoots("rabbitHealthContributor") && !asksForRabbitHealth() && !usesSpringAmqp()) {
+            if (isBoots("rabbitHealthContributor")
+                    && !RabbitHealthCondition.isRequested(context.getEnvironment())
+                    && !usesSpringAmqp()) {
                 registry.removeBeanDefinition("rabbitHealthContributor");
             }
         }
@@ -84,17 +82,6 @@ final class Boot3SideEffects implements ApplicationContextInitializer<Configurab
             } catch (IOException e) {
                 throw new UncheckedIOException("Could not look for the application's migrations in db/migration", e);
             }
-        }
-
-        private boolean asksForRabbitHealth() {
-            var environment = context.getEnvironment();
-            return Properties.anySet(environment, "management.health.rabbit")
-                    || Binder.get(environment)
-                            .bind("management.endpoint.health.group", Bindable.mapOf(String.class, String.class))
-                            .orElse(Map.of())
-                            .values()
-                            .stream()
-                            .anyMatch(it -> it.contains("rabbit"));
         }
 
         private boolean usesSpringAmqp() {

@@ -55,18 +55,25 @@ record RabbitSettings(
             @DefaultValue("true") boolean verifyHostname) {}
 
     /** Does not connect. The first address decides the credentials, the virtual host and TLS, as in Spring Boot. */
-    CachingConnectionFactory connectionFactory(ResourceLoader resources, ObjectProvider<SslBundles> bundles)
+    CachingConnectionFactory connectionFactory(
+            ResourceLoader resources, ObjectProvider<SslBundles> bundles, @Nullable ServiceConnectionDetails container)
             throws Exception {
-        var nodes = nodes();
+        var nodes = container == null ? nodes() : List.of(container.address());
         var first = nodes.getFirst();
         String bundle = StringUtils.hasLength(ssl.bundle()) ? ssl.bundle() : null;
         boolean secureByDefault = ssl.enabled() || bundle != null;
+        SslBundle ofContainer = container == null ? null : container.sslBundle();
 
-        var client = !first.isSecure(secureByDefault)
-                ? new ConnectionFactory()
-                : bundle == null
-                        ? withStores(resources)
-                        : withBundle(bundles.getObject().getBundle(bundle));
+        ConnectionFactory client;
+        if (!first.isSecure(secureByDefault)) {
+            client = new ConnectionFactory();
+        } else if (ofContainer != null) {
+            client = withBundle(ofContainer);
+        } else {
+            client = bundle == null
+                    ? withStores(resources)
+                    : withBundle(bundles.getObject().getBundle(bundle));
+        }
         client.setAutomaticRecoveryEnabled(false);
         client.setHost(first.host());
         client.setPort(first.node(secureByDefault).getPort());

@@ -2,7 +2,12 @@ package dev.warren.spring.boot;
 
 import com.rabbitmq.client.impl.CredentialsProvider;
 import com.rabbitmq.client.impl.CredentialsRefreshService;
+import com.rabbitmq.client.impl.MicrometerMetricsCollector;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.rabbit.annotation.EnableRabbit;
 import org.springframework.amqp.rabbit.config.RabbitListenerConfigUtils;
@@ -17,12 +22,19 @@ import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -42,19 +54,24 @@ import org.springframework.core.io.ResourceLoader;
 })
 class SpringAmqpAutoConfiguration {
 
+    private static final Logger log = LoggerFactory.getLogger(SpringAmqpAutoConfiguration.class);
+
     private static final String PREFIX = "spring.rabbitmq";
 
-    private static final List<String> APPLIED_BY_BOOT_ONLY = List.of(
-            "cache", "dynamic", "listener", "publisher-confirm-type", "publisher-returns", "stream", "template");
+    private static final List<String> APPLIED_BY_BOOT_ONLY =
+            List.of("cache", "listener", "publisher-confirm-type", "publisher-returns", "stream", "template");
 
     SpringAmqpAutoConfiguration(Environment environment) {
-        for (String name : APPLIED_BY_BOOT_ONLY) {
-            if (Properties.anySet(environment, PREFIX + "." + name)) {
-                throw new IllegalStateException(("%s.%s is set, but only Spring Boot's starter for RabbitMQ applies it."
-                                + " Add spring-boot-starter-rabbitmq (before Spring Boot 4.2: spring-boot-starter-amqp)"
-                                + " to the application's dependencies")
-                        .formatted(PREFIX, name));
-            }
+        var ignored = APPLIED_BY_BOOT_ONLY.stream()
+                .flatMap(name -> Properties.namesSet(environment, PREFIX + "." + name))
+                .sorted()
+                .toList();
+        if (!ignored.isEmpty()) {
+            log.warn(
+                    "These settings are ignored: {}. They do not affect Warren. If @RabbitListener methods or a"
+                            + " RabbitTemplate need them, add spring-boot-starter-rabbitmq (before Spring Boot 4.2:"
+                            + " spring-boot-starter-amqp) to the application's dependencies; otherwise remove them",
+                    String.join(", ", ignored));
         }
     }
 
@@ -64,14 +81,18 @@ class SpringAmqpAutoConfiguration {
             Environment environment,
             ResourceLoader resources,
             ObjectProvider<SslBundles> bundles,
+            ObjectProvider<ServiceConnectionDetails> container,
+            ObjectProvider<MeterRegistry> meters,
             ObjectProvider<CredentialsProvider> credentials,
             ObjectProvider<CredentialsRefreshService> refresh)
             throws Exception {
         var factory = Binder.get(environment)
                 .bindOrCreate(PREFIX, RabbitSettings.class)
-                .connectionFactory(resources, bundles);
+                .connectionFactory(resources, bundles, container.getIfAvailable());
         credentials.ifUnique(factory.getRabbitConnectionFactory()::setCredentialsProvider);
         refresh.ifUnique(factory.getRabbitConnectionFactory()::setCredentialsRefreshService);
+        meters.ifUnique(registry -> factory.getRabbitConnectionFactory()
+                .setMetricsCollector(new MicrometerMetricsCollector(registry, "rabbitmq", Tags.of("name", "rabbit"))));
         return factory;
     }
 
@@ -94,6 +115,7 @@ class SpringAmqpAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(ConnectionFactory.class)
     @ConditionalOnMissingBean
+    @ConditionalOnProperty(name = PREFIX + ".dynamic", matchIfMissing = true)
     AmqpAdmin amqpAdmin(ConnectionFactory connections) {
         return new RabbitAdmin(connections);
     }
@@ -113,4 +135,26 @@ class SpringAmqpAutoConfiguration {
     @ConditionalOnMissingBean(name = RabbitListenerConfigUtils.RABBIT_LISTENER_ANNOTATION_PROCESSOR_BEAN_NAME)
     @EnableRabbit
     static class Listeners {}
+
+    /** Spring Boot does not start an application whose health group names an indicator that does not exist. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    @Conditional(RabbitHealthCondition.class)
+    static class RabbitHealth {
+
+        @Bean
+        @ConditionalOnEnabledHealthIndicator("rabbit")
+        @ConditionalOnMissingBean(name = {"rabbitHealthIndicator", "rabbitHealthContributor"})
+        HealthIndicator rabbitHealthContributor(ConnectionFactory connections) {
+            var template = new RabbitTemplate(connections);
+            return new AbstractHealthIndicator("Rabbit health check failed") {
+                @Override
+                protected void doHealthCheck(Health.Builder health) {
+                    String version = template.execute(channel -> String.valueOf(
+                            channel.getConnection().getServerProperties().get("version")));
+                    health.up().withDetail("version", String.valueOf(version));
+                }
+            };
+        }
+    }
 }

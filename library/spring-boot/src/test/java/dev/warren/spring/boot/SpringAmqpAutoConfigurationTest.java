@@ -6,10 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.ConnectionFactory;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
+@Isolated
 class SpringAmqpAutoConfigurationTest {
 
     @Test
@@ -42,10 +50,33 @@ class SpringAmqpAutoConfigurationTest {
     }
 
     @Test
-    void a_property_that_would_be_ignored_is_refused() {
-        assertThatThrownBy(() -> client(Map.of("spring.rabbitmq.listener.simple.acknowledge-mode", "manual")))
-                .rootCause()
-                .hasMessageContainingAll("spring.rabbitmq.listener is set", "Add spring-boot-starter-rabbitmq");
+    @ExtendWith(OutputCaptureExtension.class)
+    void the_application_starts_with_a_warning_that_names_the_ignored_properties(CapturedOutput output) {
+        client(Map.of(
+                "spring.rabbitmq.listener.simple.acknowledge-mode", "manual",
+                "spring.rabbitmq.cache.channel.size", "3",
+                "spring.rabbitmq.publisherReturns", "true",
+                "spring.rabbitmq.username", "applied"));
+
+        assertThat(output)
+                .contains("These settings are ignored: spring.rabbitmq.cache.channel.size,"
+                        + " spring.rabbitmq.listener.simple.acknowledge-mode, spring.rabbitmq.publisher-returns. ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "management.endpoint.health.group.ready.include=warren, false",
+        "management.endpoint.health.group.ready.include[0]=rabbit, true",
+        "management.endpoint.health.group.live.exclude=rabbit, true",
+        "management.health.rabbit.enabled=true, true",
+        "management.health.rabbit.enabled=false, false"
+    })
+    void the_rabbit_health_indicator_exists_if_the_properties_ask_for_it(String property, boolean exists) {
+        new ApplicationContextRunner()
+                .withUserConfiguration(SpringAmqpAutoConfiguration.class)
+                .withPropertyValues(property)
+                .run(context -> assertThat(context.containsBean("rabbitHealthContributor"))
+                        .isEqualTo(exists));
     }
 
     private static ConnectionFactory client(Map<String, Object> properties) {
@@ -57,7 +88,7 @@ class SpringAmqpAutoConfigurationTest {
         }
     }
 
-    private static String describe(ConnectionFactory client) {
+    static String describe(ConnectionFactory client) {
         return String.join(
                 " ",
                 client.getUsername(),
