@@ -9,6 +9,7 @@ import io.micronaut.transaction.support.TransactionSynchronization;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** Joins and starts Micronaut's JDBC transactions on the primary data source. Thread-safe. */
 @Singleton
@@ -18,6 +19,12 @@ final class ManagedTransactions {
 
     ManagedTransactions(TransactionOperations<Connection> manager) {
         this.manager = manager;
+    }
+
+    /** Returns the status of the caller's transaction, if there is one. */
+    @SuppressWarnings("unchecked") // the manager is for JDBC connections
+    Optional<TransactionStatus<Connection>> status() {
+        return manager.findTransactionStatus().map(status -> (TransactionStatus<Connection>) status);
     }
 
     /** Runs the work in the caller's transaction. */
@@ -31,7 +38,7 @@ final class ManagedTransactions {
 
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
     private Connection current(String task) throws SQLException {
-        var status = manager.findTransactionStatus().orElse(null);
+        var status = status().orElse(null);
         // During the callbacks of a REQUIRES_NEW transaction, Micronaut reports the status of the suspended one.
         if (status == null
                 || status.isCompleted()

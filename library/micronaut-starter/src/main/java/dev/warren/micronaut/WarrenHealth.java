@@ -13,6 +13,7 @@ import org.reactivestreams.Publisher;
 @Singleton
 @Readiness
 @Requires(classes = HealthIndicator.class)
+@Requires(property = Backend.ENABLED, notEquals = "false")
 final class WarrenHealth implements HealthIndicator {
 
     private final WarrenTemplate template;

@@ -18,9 +18,9 @@ final class WarrenShutdown implements ApplicationEventListener<ShutdownEvent>, O
     @Override
     public void onApplicationEvent(ShutdownEvent event) {
         try {
-            // After a failed startup there may be no template, and no data source to create one with.
-            for (var template : event.getSource().getActiveBeanRegistrations(WarrenTemplate.class)) {
-                template.getBean().stop();
+            // After a failed startup there may be no backend, and no data source to create one with.
+            for (var backend : event.getSource().getActiveBeanRegistrations(OutboxBackend.class)) {
+                backend.getBean().stop();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import io.micronaut.rabbitmq.connect.RabbitConnectionFactoryConfig;
 import io.opentelemetry.api.OpenTelemetry;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Starts Warren from the application's beans and properties, after its migrations and before its HTTP server. */
@@ -39,28 +40,46 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
 
     @Override
     public void onApplicationEvent(StartupEvent event) {
-        var service = Warren.service(name());
+        boolean enabled = isEnabled();
+        var service = Warren.service(name(enabled));
         AnnotatedListener.addAll(context.getBean(ListenerMethods.class).all(), service);
         applySettings(service);
-        connect(service);
-        var template = context.getBean(WarrenTemplate.class);
-        service.consumeInterceptor(template.awaitingStart());
+        if (enabled) {
+            connect(service);
+        }
+        var backend = context.getBean(Backend.class);
+        // A listener may publish, and its first event can arrive before the start has returned.
+        service.consumeInterceptor((message, next) -> {
+            backend.awaitStart();
+            next.proceed();
+        });
+        new SagaBeans(context, backend::awaitStart).addTo(service);
         context.findBean(MeterRegistry.class).ifPresent(service::meterRegistry);
         context.findBean(OpenTelemetry.class).ifPresent(service::tracing);
         context.getBeansOfType(ConsumeInterceptor.class).forEach(service::consumeInterceptor);
         context.getBeansOfType(PublishInterceptor.class).forEach(service::publishInterceptor);
         context.getBeansOfType(WarrenCustomizer.class).forEach(it -> it.customize(service));
         try {
-            template.start(service);
+            backend.start(service);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Startup was interrupted before Warren's tables were up to date", e);
         }
     }
 
-    private String name() {
+    private boolean isEnabled() {
+        // The beans' conditions take every value but "false" for true, so a typo would start Warren on a real broker.
+        String enabled = context.getProperty(Backend.ENABLED, String.class, "true");
+        if (!enabled.equals("true") && !enabled.equals("false")) {
+            throw new IllegalStateException("warren.enabled must be true or false but was \"%s\"".formatted(enabled));
+        }
+        return enabled.equals("true");
+    }
+
+    private String name(boolean required) {
         return context.getProperty("micronaut.application.name", String.class)
                 .filter(name -> !name.isBlank())
+                .or(() -> required ? Optional.empty() : Optional.of("application"))
                 .orElseThrow(() -> new IllegalStateException("micronaut.application.name must be set, because "
                         + "Warren names the application's queue after it. Use the same name in all instances"));
     }

@@ -3,28 +3,29 @@ package dev.warren.micronaut;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
-import dev.warren.WarrenBuilder;
-import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.saga.SagaDefinition;
 import io.micronaut.transaction.exceptions.TransactionSystemException;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
 
-/** Publishes events in the application's Micronaut transactions. Inject it as a bean. Thread-safe. */
+/**
+ * Publishes events and starts sagas in the application's Micronaut transactions. Inject it as a bean. Thread-safe.
+ *
+ * <p>If {@code warren.enabled} is false, it records them for {@link WarrenTester} instead.
+ */
 @Singleton
 @API(status = STABLE)
 public final class WarrenTemplate {
 
-    private final ManagedTransactions transactions;
-    private final CompletableFuture<Warren> started = new CompletableFuture<>();
+    private final Backend backend;
 
-    WarrenTemplate(ManagedTransactions transactions) {
-        this.transactions = transactions;
+    WarrenTemplate(Backend backend) {
+        this.backend = backend;
     }
 
     /**
@@ -42,10 +43,7 @@ public final class WarrenTemplate {
 
     /** Like {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
     public void publish(Object event, Map<String, String> headers) {
-        transactions.join("publish " + event.getClass().getSimpleName(), transaction -> {
-            warren().publish(transaction, event, headers);
-            return event;
-        });
+        backend.publish(event, headers);
     }
 
     /**
@@ -60,8 +58,7 @@ public final class WarrenTemplate {
 
     /** Like {@link #publishAt(Instant, Object)}, with headers. */
     public UUID publishAt(Instant due, Object event, Map<String, String> headers) {
-        return transactions.join(
-                "publish " + event.getClass().getSimpleName(), it -> warren().publishAt(due, it, event, headers));
+        return backend.publishAt(due, event, headers);
     }
 
     /**
@@ -72,7 +69,30 @@ public final class WarrenTemplate {
      * @throws IllegalStateException if there is no active transaction on the primary data source
      */
     public boolean cancel(UUID id) {
-        return transactions.join("cancel a scheduled event", it -> warren().cancel(it, id));
+        return backend.cancel(id);
+    }
+
+    /**
+     * Starts an instance of a saga as part of the current transaction, so that it starts if and only if that transaction
+     * commits. Blocks on the database, but not on the broker.
+     *
+     * @return false if an instance with the same key has already started; nothing is changed then
+     * @throws IllegalStateException if there is no active transaction, as for {@link #publish(Object)}
+     * @throws IllegalArgumentException if the application does not have this saga
+     */
+    public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
+        return backend.startSaga(saga, data);
+    }
+
+    /**
+     * Cancels an instance as part of the current transaction, which compensates its steps; see
+     * {@link Warren#cancelSaga}. Exceptions are the same as for {@link #startSaga}.
+     *
+     * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
+     * @return false if the instance has already completed, failed or been cancelled
+     */
+    public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
+        return backend.cancelSaga(saga, key, reason);
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
@@ -84,35 +104,9 @@ public final class WarrenTemplate {
      * Returns the underlying {@link Warren}, for requests, the service registry, held events and pausing listeners.
      *
      * @throws IllegalStateException if Warren has not started yet, for example in a constructor or a
-     *     {@code @PostConstruct} method
+     *     {@code @PostConstruct} method, or if it is disabled
      */
     public Warren warren() {
-        Warren warren = started.getNow(null);
-        if (warren == null) {
-            throw new IllegalStateException(
-                    "Warren has not started yet; it starts after all beans are initialized. Do not use "
-                            + "WarrenTemplate in a constructor or a @PostConstruct method");
-        }
-        return warren;
-    }
-
-    /** Blocks until Warren's tables are up to date. */
-    void start(WarrenBuilder service) throws InterruptedException {
-        started.complete(service.transactions(transactions::handle).start());
-    }
-
-    /** Holds listeners back until they can publish, because the first event can arrive before start() has returned. */
-    ConsumeInterceptor awaitingStart() {
-        return (message, next) -> {
-            started.get();
-            next.proceed();
-        };
-    }
-
-    void stop() throws InterruptedException {
-        Warren warren = started.getNow(null);
-        if (warren != null) {
-            warren.close();
-        }
+        return backend.warren();
     }
 }

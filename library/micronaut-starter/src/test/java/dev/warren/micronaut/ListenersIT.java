@@ -1,5 +1,6 @@
 package dev.warren.micronaut;
 
+import static dev.warren.micronaut.Trips.TRIP;
 import static io.micronaut.transaction.TransactionDefinition.Propagation.REQUIRES_NEW;
 import static io.micronaut.transaction.TransactionDefinition.Propagation.SUPPORTS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Event;
+import dev.warren.Sagas;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
@@ -18,8 +20,10 @@ import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.micronaut.Trips.*;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
 import io.micronaut.health.HealthStatus;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionOperations;
@@ -34,8 +38,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -173,13 +179,22 @@ class ListenersIT {
         var database = TestDatabase.fresh();
         vhost = TestBroker.freshVhost();
         application = ApplicationContext.run(Map.of(
-                "micronaut.application.name", "club",
-                "club.delay", "5ms",
-                "datasources.default.url", database.jdbcUrl(),
-                "datasources.default.username", database.owner(),
-                "datasources.default.password", database.password(),
-                "messaging.handlers.timeout", "2m",
-                "rabbitmq.uri", vhost.amqpUri().toString()));
+                "micronaut.application.name",
+                "club",
+                "club.delay",
+                "5ms",
+                "trips",
+                "true",
+                "datasources.default.url",
+                database.jdbcUrl(),
+                "datasources.default.username",
+                database.owner(),
+                "datasources.default.password",
+                database.password(),
+                "messaging.handlers.timeout",
+                "2m",
+                "rabbitmq.uri",
+                vhost.amqpUri().toString()));
         warren = application.getBean(WarrenTemplate.class);
         club = application.getBean(Club.class);
         club.transactions.executeWrite(it -> Sql.update(it.getConnection(), "create table notes (text text)"));
@@ -266,6 +281,76 @@ class ListenersIT {
 
         assertThat(result.getName()).isEqualTo("warren");
         assertThat(result.getStatus()).isEqualTo(HealthStatus.UP);
+    }
+
+    @Test
+    void a_saga_starts_only_if_its_transaction_commits_and_its_effect_can_publish() throws SQLException {
+        var rolledBack = new Trip(UUID.randomUUID(), 100, null);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> warren.startSaga(TRIP, rolledBack))
+                .withMessageStartingWith("Cannot start saga trip: there is no active transaction");
+        rollBack(() -> assertThat(warren.startSaga(TRIP, rolledBack)).isTrue());
+
+        UUID trip = book(UUID.randomUUID(), 100);
+
+        awaitEvents(new Charged(trip), new TripBooked(trip, "7"));
+        var sagas = application.getBean(Sagas.class);
+        assertThat(sagas.names()).containsExactly("idle", "trip");
+        assertThat(sagas.find("trip", rolledBack.id())).isEmpty();
+    }
+
+    @Test
+    void a_declined_payment_compensates_the_earlier_steps() {
+        UUID trip = book(UUID.randomUUID(), Trips.LIMIT + 1);
+
+        awaitEvents(new CancelFlight(trip), new ReleaseRoom(trip), new TripCancelled(trip, "pay failed: declined"));
+    }
+
+    @Test
+    void a_cancellation_takes_effect_only_if_its_transaction_commits() {
+        UUID trip = bookWithoutAnswer();
+
+        rollBack(() -> warren.cancelSaga(TRIP, trip, "by mistake"));
+        club.inTransaction(() -> warren.cancelSaga(TRIP, trip, "ill"));
+
+        awaitEvents(new ReleaseRoom(trip), new TripCancelled(trip, "ill"));
+    }
+
+    @Test
+    void a_release_is_checked_against_a_database_that_it_does_not_run_on() throws SQLException {
+        bookWithoutAnswer();
+        var database = DelegatingDataSource.unwrapDataSource(application.getBean(DataSource.class));
+
+        try (var withoutSagas = ApplicationContext.run(Map.of("warren.enabled", false))) {
+            assertThat(withoutSagas.getBean(WarrenTester.class).checkSagas(database))
+                    .singleElement()
+                    .asString()
+                    .contains("Saga trip has", "no longer has this saga");
+        }
+    }
+
+    private static UUID book(UUID trip, long cents) {
+        club.inTransaction(() -> warren.startSaga(TRIP, new Trip(trip, cents, null)));
+        return trip;
+    }
+
+    private static UUID bookWithoutAnswer() {
+        var trip = UUID.randomUUID();
+        application.getBean(Partners.class).unanswered.add(trip);
+        return book(trip, 100);
+    }
+
+    private static void rollBack(Runnable work) {
+        club.transactions.executeWrite(status -> {
+            work.run();
+            status.setRollbackOnly();
+            return status;
+        });
+    }
+
+    private static void awaitEvents(Object... events) {
+        await().untilAsserted(() ->
+                assertThat(application.getBean(Partners.class).events).contains(events));
     }
 
     private static void publishAfterCommit() {

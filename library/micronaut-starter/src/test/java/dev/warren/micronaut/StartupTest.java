@@ -75,6 +75,7 @@ class StartupTest {
             listener | duration | Invalid @WarrenListener on vague.on: timeout must be a duration such as 500ms but was soon
             listener | delay | Invalid @WarrenListener on delayed.on: retryDelay and maxRetryDelay need a number
             listener | none | Warren needs a PostgreSQL data source
+            warren.enabled | flase | warren.enabled must be true or false but was "flase"
             messaging.batch-size | many | messaging.batch-size must be of type int but was many
             micronaut.application.name | '' | micronaut.application.name must be set
             """)

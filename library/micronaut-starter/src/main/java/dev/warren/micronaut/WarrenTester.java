@@ -1,0 +1,153 @@
+package dev.warren.micronaut;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import dev.warren.listeners.AnnotatedListener;
+import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.saga.SagaDefinition;
+import io.micronaut.context.BeanContext;
+import io.micronaut.context.annotation.Requires;
+import jakarta.inject.Singleton;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+
+/**
+ * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
+ * exists if {@code warren.enabled} is false. Thread-safe.
+ *
+ * <p>An event counts as published once its transaction has committed. The thread of an open transaction, such as that
+ * of a {@code @MicronautTest}, also sees that transaction's events unless it is marked for rollback. The
+ * recording holds the latest 10,000 events, and {@code @MicronautTest} clears it before each test method.
+ *
+ * {@snippet :
+ * orders.place("book");
+ * assertThat(warren.published(OrderPlaced.class)).extracting(OrderPlaced::item).containsExactly("book");
+ * }
+ */
+@Singleton
+@Requires(property = Backend.ENABLED, value = "false")
+@API(status = STABLE)
+public final class WarrenTester {
+
+    private final RecordingBackend backend;
+    private final BeanContext beans;
+
+    WarrenTester(RecordingBackend backend, BeanContext beans) {
+        this.backend = backend;
+        this.beans = beans;
+    }
+
+    /** Returns the published events, oldest first. Scheduled events are only in {@link #recorded}. */
+    public List<Object> published() {
+        return published(Object.class);
+    }
+
+    /** Like {@link #published()}, for the events of one class or interface. */
+    public <E> List<E> published(Class<E> type) {
+        return recorded().stream()
+                .filter(it -> it.due() == null)
+                .map(RecordedEvent::event)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    /** Returns the published and the scheduled events with their headers, oldest first, without cancelled ones. */
+    public List<RecordedEvent> recorded() {
+        return List.copyOf(backend.recording.visible().values());
+    }
+
+    /** Returns the data of the instances that the application started, oldest first. Their steps do not run. */
+    public <T> List<T> started(SagaDefinition<T> saga) {
+        return backend.sagas.started(saga);
+    }
+
+    /** Returns the reasons for which the application cancelled instances, by the text of their keys. */
+    public Map<String, String> cancelled(SagaDefinition<?> saga) {
+        return backend.sagas.cancelled(saga);
+    }
+
+    /**
+     * Checks that the application's sagas can continue the instances in a database, for use before a deployment. It
+     * reads every active instance once and changes nothing; see {@link dev.warren.WarrenBuilder#checkSagas}.
+     *
+     * @param database the database to deploy to, which need not be the one that this context uses
+     * @return why the start would be refused, each reason with its number of instances; empty if it would not
+     */
+    public List<String> checkSagas(DataSource database) throws SQLException {
+        return backend.checkSagas(database);
+    }
+
+    /** Forgets the events and sagas that were recorded so far. */
+    public void clear() {
+        backend.recording.clear();
+        backend.sagas.clear();
+    }
+
+    /**
+     * Calls each {@link WarrenListener} of an event on this thread, inside the {@link ConsumeInterceptor} beans, and
+     * returns when all have finished. A transactional listener joins the current transaction or gets a new one. The
+     * event is first converted to JSON and back. Events that the listeners publish are recorded but
+     * not delivered.
+     *
+     * <p>If a listener throws, its transaction is rolled back and this method throws the exception; a checked one is
+     * wrapped in an {@link UndeclaredThrowableException}. There are no retries.
+     *
+     * @throws IllegalArgumentException if the context has no listener for the event, or the event cannot be converted
+     */
+    public void deliver(Object event) {
+        deliver(event, Map.of());
+    }
+
+    /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
+    public void deliver(Object event, Map<String, String> headers) {
+        ApplicationHeaders.check(headers);
+        var received = backend.transmit(event);
+        Class<?> type = received.event().getClass();
+        var listeners = beans.getBean(ListenerMethods.class).all().stream()
+                .filter(it -> it.parameters().getFirst().equals(type))
+                .toList();
+        if (listeners.isEmpty()) {
+            throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
+        }
+        var message = new MessageMetadata(UUID.randomUUID(), received.type(), Instant.now(), 1, null, headers);
+        for (AnnotatedListener listener : listeners) {
+            // As with a broker, no listener sees what another one changed in the event.
+            Object copy = backend.transmit(event).event();
+            Object[] arguments = listener.parameters().size() == 1 ? new Object[] {copy} : new Object[] {copy, message};
+            Runnable call = () -> intercepted(message, () -> listener.invoker().invoke(arguments));
+            if (backend.transactions == null || !listener.options().transactional()) {
+                call.run();
+            } else {
+                backend.transactions.handle(transaction -> {
+                    call.run();
+                    return transaction;
+                });
+            }
+        }
+    }
+
+    private void intercepted(MessageMetadata message, ConsumeInterceptor.Next listener) {
+        ConsumeInterceptor.Next chain = listener;
+        for (var interceptor :
+                List.copyOf(beans.getBeansOfType(ConsumeInterceptor.class)).reversed()) {
+            ConsumeInterceptor.Next next = chain;
+            chain = () -> interceptor.intercept(message, next);
+        }
+        try {
+            chain.proceed();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new UndeclaredThrowableException(e);
+        }
+    }
+}
