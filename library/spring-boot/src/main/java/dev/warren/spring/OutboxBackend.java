@@ -28,11 +28,10 @@ final class OutboxBackend implements Backend {
     private volatile @Nullable PublishedTypes published;
     private volatile @Nullable Warren warren;
 
-    /** @param service called once, when all beans are initialized */
     /** Completes when the latest start has ended. */
     private volatile CompletableFuture<Warren> started = new CompletableFuture<>();
 
-    /** @param service describes the service, given a task that blocks until Warren has started */
+    /** @param service called once, when all beans are initialized, with a task that blocks until Warren has started */
     OutboxBackend(
             ApplicationTransactions transactions,
             Function<Runnable, WarrenBuilder> service,

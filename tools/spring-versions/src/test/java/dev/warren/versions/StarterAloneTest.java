@@ -60,17 +60,20 @@ class StarterAloneTest {
     }
 
     @Test
-    void spring_amqp_works_and_a_node_that_is_down_is_skipped() {
+    void spring_amqp_and_its_health_work_and_a_node_that_is_down_is_skipped() throws Exception {
         var vhost = application.vhost;
         var context = application.start(
                 List.of(Echo.class),
                 "spring.rabbitmq.addresses=127.0.0.1:%s,%s:%s".formatted(closedPort(), vhost.host(), vhost.port()),
+                "spring.rabbitmq.cache.channel.size=5",
+                "management.endpoint.health.group.broker.include=rabbit",
                 "spring.rabbitmq.virtual-host=" + vhost.name(),
                 "spring.rabbitmq.username=" + vhost.user(),
                 "spring.rabbitmq.password=" + vhost.password());
 
         application.handlesAnEvent();
         context.getBean(Echo.class).receivesWhatItSends();
+        assertThat(application.health()).startsWith("200").contains("\"rabbit\":{");
     }
 
     @Test
