@@ -1,5 +1,6 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.NonRetryableException;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -48,31 +50,45 @@ public final class Sagas {
     private static final String AUDIT =
             "insert into warren_saga_audit (saga, key, action, step, actor, note, at) values (?, ?, ?, ?, ?, ?, ?)";
 
-    private final Programs programs;
-    private final SagaTransactions transactions;
-    private final SagaQueries queries;
-    private final Function<Command, CompletableFuture<StoredSaga>> engine;
+    private record Parts(
+            SagaTransactions transactions,
+            SagaQueries queries,
+            Function<Command, CompletableFuture<StoredSaga>> engine) {}
+
+    private final Supplier<Parts> parts;
 
     Sagas(SagaTransactions transactions, DataSource database, Function<Command, CompletableFuture<StoredSaga>> engine) {
-        this.transactions = transactions;
-        this.engine = engine;
-        programs = transactions.engine().programs();
-        queries = new SagaQueries(programs, database, transactions.engine().clock());
+        var queries = new SagaQueries(
+                transactions.engine().programs(),
+                database,
+                transactions.engine().clock());
+        var own = new Parts(transactions, queries, engine);
+        parts = () -> own;
+    }
+
+    private Sagas(Supplier<Parts> parts) {
+        this.parts = parts;
+    }
+
+    /** Returns an instance that looks up the service on each call, so a framework can inject it before Warren starts. */
+    @API(status = INTERNAL)
+    public static Sagas of(Supplier<Warren> running) {
+        return new Sagas(() -> running.get().sagas().parts.get());
     }
 
     /** Returns the names of the service's sagas, sorted. */
     public Set<String> names() {
-        return programs.names();
+        return programs().names();
     }
 
     /** Returns a saga as a Mermaid flowchart, or empty if it is a hand-written decider. */
     public Optional<String> mermaid(String saga) {
-        return programs.model(saga).map(SagaModel::mermaid);
+        return programs().model(saga).map(SagaModel::mermaid);
     }
 
     /** Returns the active instances of all sagas, grouped by saga, status and step. */
     public List<WaitingSagas> waiting() throws SQLException {
-        return queries.waiting();
+        return queries().waiting();
     }
 
     /**
@@ -84,17 +100,17 @@ public final class Sagas {
     public List<WaitingSagas.Member> list(WaitingSagas group, WaitingSagas.@Nullable Member after, int limit)
             throws SQLException {
         Settings.between("The limit", limit, 1, MOST_LISTED);
-        return queries.members(group, after, limit);
+        return queries().members(group, after, limit);
     }
 
     /** Predicts what happens to a group if no reply arrives. It examines the 10,000 instances that waited longest. */
     public SagaForecast forecast(WaitingSagas group) throws SQLException {
-        return queries.forecast(group);
+        return queries().forecast(group);
     }
 
     /** Returns an instance with its history, or empty if it does not exist or its retention has expired. */
     public Optional<SagaInstance> find(String saga, Object key) throws SQLException {
-        return queries.find(key(saga, key));
+        return queries().find(key(saga, key));
     }
 
     /** Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt. */
@@ -122,23 +138,23 @@ public final class Sagas {
         if (note != null) {
             requireText("reason or note", note);
         }
-        if (programs.model(key.saga()).isEmpty()) {
+        if (programs().model(key.saga()).isEmpty()) {
             throw new IllegalArgumentException(
                     "Saga %s is a hand-written decider. Pass it an input with submit(…)".formatted(key.saga()));
         }
         var command = new Command.SagaCommand(key, input);
         try {
-            Sql.transact(queries.database(), transaction -> {
-                StoredSaga stored = transactions.lock(transaction, command);
+            Sql.transact(queries().database(), transaction -> {
+                StoredSaga stored = transactions().lock(transaction, command);
                 if (stored == null) {
                     throw new NoSuchElementException(
                             "Saga %s has no instance with the key %s".formatted(key.saga(), key.key()));
                 }
-                if (!transactions.apply(transaction, command)) {
+                if (!transactions().apply(transaction, command)) {
                     throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s"
                             .formatted(action, key.saga(), stored.status()));
                 }
-                Instant now = queries.clock().instant();
+                Instant now = queries().clock().instant();
                 return Sql.update(transaction, AUDIT, key.saga(), key.key(), action, step, actor, note, now);
             });
         } catch (NonRetryableException e) {
@@ -161,22 +177,36 @@ public final class Sagas {
      */
     @SuppressWarnings("unchecked") // the definition's decider has produced the state
     public <S, I> CompletableFuture<@Nullable S> submit(DeciderDefinition<S, I, ?> saga, I input) {
-        return engine.apply(transactions.engine().command(saga.name(), input))
+        return parts.get()
+                .engine()
+                .apply(transactions().engine().command(saga.name(), input))
                 .thenApply(stored -> stored == null ? null : (S) stored.state());
     }
 
     <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return transactions.start(transaction, transactions.engine().command(saga.name(), saga.start(data)));
+        return transactions().start(transaction, transactions().engine().command(saga.name(), saga.start(data)));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {
         requireText("reason", reason);
         SagaKey instance = key(saga.name(), key);
-        return transactions.apply(
-                transaction, new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
+        return transactions()
+                .apply(transaction, new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
     }
 
     private SagaKey key(String saga, Object key) {
-        return new SagaKey(programs.get(saga).name(), SagaModel.keyText(saga, key));
+        return new SagaKey(programs().get(saga).name(), SagaModel.keyText(saga, key));
+    }
+
+    private SagaTransactions transactions() {
+        return parts.get().transactions();
+    }
+
+    private Programs programs() {
+        return transactions().engine().programs();
+    }
+
+    private SagaQueries queries() {
+        return parts.get().queries();
     }
 }

@@ -37,7 +37,6 @@ interface Backend {
 
     static IllegalStateException notStarted() {
         return new IllegalStateException("Warren has not started yet; it starts after all beans are initialized. "
-                + "Do not use WarrenTemplate in a constructor or a @PostConstruct method, "
-                + "and inject Sagas as BeanProvider<Sagas>");
+                + "Do not use WarrenTemplate or Sagas in a constructor or a @PostConstruct method");
     }
 }

@@ -10,6 +10,6 @@ final class SagasFactory {
 
     @Singleton
     Sagas sagas(WarrenTemplate template) {
-        return template.warren().sagas();
+        return Sagas.of(template::warren);
     }
 }

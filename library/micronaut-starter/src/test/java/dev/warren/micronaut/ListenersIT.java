@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Event;
-import dev.warren.Sagas;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
@@ -294,7 +293,7 @@ class ListenersIT {
         UUID trip = book(UUID.randomUUID(), 100);
 
         awaitEvents(new Charged(trip), new TripBooked(trip, "7"));
-        var sagas = application.getBean(Sagas.class);
+        var sagas = application.getBean(Partners.class).sagas;
         assertThat(sagas.names()).containsExactly("idle", "trip");
         assertThat(sagas.find("trip", rolledBack.id())).isEmpty();
     }

@@ -3,6 +3,7 @@ package dev.warren.micronaut;
 import static java.time.Duration.ofMinutes;
 
 import dev.warren.Event;
+import dev.warren.Sagas;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -128,9 +129,11 @@ class Trips {
 
         final List<Object> events = new CopyOnWriteArrayList<>();
         final List<UUID> unanswered = new CopyOnWriteArrayList<>();
+        final Sagas sagas;
         private final WarrenTemplate warren;
 
-        Partners(WarrenTemplate warren) {
+        Partners(WarrenTemplate warren, Sagas sagas) {
+            this.sagas = sagas;
             this.warren = warren;
         }
 

@@ -39,7 +39,6 @@ sealed interface Backend permits OutboxBackend, RecordingBackend {
 
     static IllegalStateException notStarted() {
         return new IllegalStateException("Warren has not started yet; it starts after all beans are initialized. "
-                + "Do not use WarrenTemplate in a constructor or a @PostConstruct method, "
-                + "and inject Sagas as ObjectProvider<Sagas>");
+                + "Do not use WarrenTemplate or Sagas in a constructor or a @PostConstruct method");
     }
 }

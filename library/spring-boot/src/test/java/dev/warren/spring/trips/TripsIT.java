@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -59,9 +58,9 @@ class TripsIT {
     @Import({Trips.class, Payments.class, Partners.class})
     static class Agency {
 
-        final ObjectProvider<Sagas> sagas;
+        final Sagas sagas;
 
-        Agency(ObjectProvider<Sagas> sagas) {
+        Agency(Sagas sagas) {
             this.sagas = sagas;
         }
 
@@ -164,7 +163,7 @@ class TripsIT {
     }
 
     private static Sagas sagas() {
-        return application.getBean(Agency.class).sagas.getObject();
+        return application.getBean(Agency.class).sagas;
     }
 
     private static UUID book(long cents) {
