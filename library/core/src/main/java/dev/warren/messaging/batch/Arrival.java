@@ -91,7 +91,7 @@ sealed interface Arrival<I, S> {
             Span span,
             @Nullable Routed routed) implements Input<I, S>, Delivered<I, S> {
 
-        Event(Delivery delivery, Heard heard, I input, Span span) {
+        public Event(Delivery delivery, Heard heard, I input, Span span) {
             this(delivery, heard, input, span, null);
         }
 
@@ -111,7 +111,7 @@ sealed interface Arrival<I, S> {
             Span span,
             @Nullable Routed routed) implements Delivered<I, S> {
 
-        Unhandled(Delivery delivery, Failure failure, Span span) {
+        public Unhandled(Delivery delivery, Failure failure, Span span) {
             this(delivery, failure, span, null);
         }
     }
