@@ -6,6 +6,11 @@ import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Participant;
+import dev.warren.saga.EffectHandler;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
 import dev.warren.simulation.internal.Dice;
 import dev.warren.simulation.internal.Fault;
 import dev.warren.simulation.internal.World;
@@ -13,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -117,6 +123,31 @@ public final class Simulation {
         var service = new SimulatedService<>(world, participant, contract, decider);
         services.add(service);
         return service;
+    }
+
+    /**
+     * Adds a service that runs a saga definition, with its timers. Start an instance by submitting
+     * {@link SagaDefinition#start}; the key of its state is the saga's key as text.
+     *
+     * @param service gets the saga's events declared; it needs no database or broker
+     * @param effects a fake handler for each effect that the saga calls
+     * @throws IllegalArgumentException if an effect has no handler
+     */
+    public <T> SimulatedService<String, SagaState<T>, SagaInput, SagaCall> saga(
+            WarrenBuilder service, SagaDefinition<T> saga, EffectHandler... effects) {
+        var model = saga.model();
+        service.publishes(model.published().toArray(Class<?>[]::new))
+                .consumes(model.consumed().toArray(Class<?>[]::new));
+        // This keeps every retry, but removes the jitter that would make a seed's run differ each time.
+        return service(service, SagaDeciders.of(saga.limitRetries(Integer.MAX_VALUE)))
+                .effects(SagaDeciders.effects(saga, List.of(effects)))
+                .deadlines(
+                        state -> state.nextDue()
+                                .map(step -> state.step(step).due())
+                                .orElse(null),
+                        state -> new SagaInput.TimedOut(
+                                saga.start(Objects.requireNonNull(state.data())).key(),
+                                state.nextDue().orElseThrow()));
     }
 
     /** Returns a new id. Runs with the same seed get the same ids. */

@@ -5,10 +5,17 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +46,15 @@ public final class Story<S, I, F> {
     private final @Nullable S state;
     private final Instant now;
     private final @Nullable Decision<S, F> last;
+    private final List<Class<?>> outputs;
 
-    private Story(Decider<?, S, I, F> decider, @Nullable S state, Instant now, @Nullable Decision<S, F> last) {
+    private Story(
+            Decider<?, S, I, F> decider,
+            @Nullable S state,
+            Instant now,
+            @Nullable Decision<S, F> last,
+            List<Class<?>> outputs) {
+        this.outputs = outputs;
         this.decider = decider;
         this.state = state;
         this.now = now;
@@ -49,12 +63,17 @@ public final class Story<S, I, F> {
 
     /** Starts a story at {@link #START_TIME} for an aggregate that does not exist yet. */
     public static <S, I, F> Story<S, I, F> of(Decider<?, S, I, F> decider) {
-        return new Story<>(decider, null, START_TIME, null);
+        return new Story<>(decider, null, START_TIME, null, List.of());
+    }
+
+    /** Starts a story for a saga definition. Its first input is usually {@link SagaDefinition#start}. */
+    public static <T> Story<SagaState<T>, SagaInput, SagaCall> of(SagaDefinition<T> saga) {
+        return of(SagaDeciders.of(saga));
     }
 
     /** Sets the state of the aggregate; {@code null} means that it does not exist. */
     public Story<S, I, F> givenState(@Nullable S given) {
-        return new Story<>(decider, given, now, null);
+        return new Story<>(decider, given, now, null, outputs);
     }
 
     /**
@@ -65,25 +84,33 @@ public final class Story<S, I, F> {
     public Story<S, I, F> given(I input) {
         var next = when(input);
         next.decided();
-        return new Story<>(decider, next.state, now, null);
+        return new Story<>(decider, next.state, now, null, next.outputs);
     }
 
     /**
      * Advances the time of the following steps. This does not trigger deadlines; pass their inputs to {@link #when}.
      */
     public Story<S, I, F> after(Duration time) {
-        return new Story<>(decider, state, now.plus(time), last);
+        return new Story<>(decider, state, now.plus(time), last, outputs);
     }
 
     /** Sets the time of the following steps. It may be earlier than {@link #START_TIME}. */
     public Story<S, I, F> at(Instant time) {
-        return new Story<>(decider, state, time, last);
+        return new Story<>(decider, state, time, last, outputs);
     }
 
     /** Passes an input to the decider. The expectations that follow check the resulting decision. */
     public Story<S, I, F> when(I input) {
         var decision = decider.decide(state, input, now);
-        return new Story<>(decider, decision instanceof Decision.Decided<S, F> it ? it.state() : state, now, decision);
+        if (!(decision instanceof Decision.Decided<S, F> it)) {
+            return new Story<>(decider, state, now, decision, outputs);
+        }
+        var more = new ArrayList<>(outputs);
+        it.published().forEach(published -> more.add(published.event().getClass()));
+        it.effects()
+                .forEach(effect -> more.add(
+                        effect instanceof Enum<?> constant ? constant.getDeclaringClass() : effect.getClass()));
+        return new Story<>(decider, it.state(), now, decision, more);
     }
 
     /**
@@ -100,6 +127,27 @@ public final class Story<S, I, F> {
     public Story<S, I, F> expectState(S expected) {
         decided();
         return expect("the state", expected, state);
+    }
+
+    /** Expects that the aggregate exists and that its state meets a condition. */
+    public Story<S, I, F> expectThat(String description, Predicate<? super S> condition) {
+        if (state == null || !condition.test(state)) {
+            throw new AssertionError("Expected that %s, but the state was %s".formatted(description, state));
+        }
+        return this;
+    }
+
+    /**
+     * Expects that the story no longer has the outcome in which a verifier found a fault. A verifier prints this call;
+     * once the fault is fixed, replace it with the outcome that you expect.
+     *
+     * @param faultyOutputs the classes of all events and effects since the start of the story, in order
+     */
+    public Story<S, I, F> expectFixed(String fault, @Nullable S faultyState, Class<?>... faultyOutputs) {
+        if (Objects.equals(state, faultyState) && outputs.equals(List.of(faultyOutputs))) {
+            throw new AssertionError("%s. The state is %s".formatted(fault, state));
+        }
+        return this;
     }
 
     /** Expects that the last step published exactly these events, in this order. */
@@ -176,6 +224,15 @@ public final class Story<S, I, F> {
             throw new AssertionError("There is no decision to check. Call when(…) before an expectation");
         }
         return last;
+    }
+
+    @Nullable
+    S state() {
+        return state;
+    }
+
+    List<Class<?>> outputs() {
+        return outputs;
     }
 
     private Optional<Decision.Decided<S, F>> decided() {

@@ -1,0 +1,64 @@
+package dev.warren.simulation;
+
+import dev.warren.Event;
+import dev.warren.messaging.Effects;
+import dev.warren.messaging.events.Subjects;
+import dev.warren.saga.EffectHandler;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDecider;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.store.JsonCodec;
+import dev.warren.saga.store.StepsProgram;
+import java.util.HashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a saga definition into the decider and the effects that a service would run. */
+final class SagaDeciders {
+
+    private static final JsonCodec NOT_STORED = new JsonCodec() {
+        @Override
+        public String write(Object value) {
+            throw new UnsupportedOperationException("A simulation keeps its states in memory");
+        }
+
+        @Override
+        public <T> T read(String json, Class<T> type) {
+            throw new UnsupportedOperationException("A simulation keeps its states in memory");
+        }
+    };
+
+    private SagaDeciders() {}
+
+    /** Unlike {@link SagaDefinition#decider()}, this respects {@link Event#subject()}. */
+    static <T> SagaDecider<T> of(SagaDefinition<T> saga) {
+        return new SagaDecider<>(saga.model(), SagaDeciders::subject);
+    }
+
+    private static @Nullable Object subject(Object event) {
+        Event annotation = event.getClass().getAnnotation(Event.class);
+        return annotation == null || annotation.subject().isEmpty()
+                ? Subjects.first(event.getClass()).apply(event)
+                : Subjects.named(event.getClass(), annotation.subject()).apply(event);
+    }
+
+    /** @throws IllegalArgumentException unless each effect of the saga has exactly one handler */
+    static Effects<SagaInput, SagaCall> effects(SagaDefinition<?> saga, List<EffectHandler> handlers) {
+        var byName = new HashMap<String, EffectHandler>();
+        for (EffectHandler handler : handlers) {
+            if (byName.put(handler.name(), handler) != null) {
+                throw new IllegalArgumentException("The effect %s has two handlers".formatted(handler.name()));
+            }
+        }
+        for (String effect : saga.model().effects()) {
+            if (!byName.containsKey(effect)) {
+                throw new IllegalArgumentException(
+                        "Saga %s calls the effect %s, which has no handler. Pass one from handledBy(…)"
+                                .formatted(saga.name(), effect));
+            }
+        }
+        var program = new StepsProgram<>(saga.model(), NOT_STORED, SagaDeciders::subject, byName);
+        return call -> program.perform(call.key(), call, call.timeout()).orElseThrow();
+    }
+}

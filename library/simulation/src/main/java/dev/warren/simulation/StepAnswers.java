@@ -1,0 +1,85 @@
+package dev.warren.simulation;
+
+import dev.warren.saga.SagaDecider;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The inputs with which the participant of a step can answer. A call that fails needs no sample, so it has none. */
+record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<SagaInput> confirmations) {
+
+    /** Uses the user's samples, and makes up the others. */
+    record Source(
+            SagaDecider<?> decider, SagaInput.Start start, List<Object> replies, Map<String, List<Object>> results) {
+
+        StepAnswers answers(Step<?> step) {
+            var compensation = step.compensation();
+            return new StepAnswers(
+                    step.isCall() ? results(step) : inputs(Stream.ofNullable(step.completedBy())),
+                    inputs(step.failures().keySet().stream()),
+                    inputs(Stream.ofNullable(compensation == null ? null : compensation.confirmedBy())));
+        }
+
+        List<SagaInput> inputs(Stream<Class<?>> events) {
+            return events.flatMap(this::samples)
+                    .map(it -> decider.toInput(it, 1))
+                    .toList();
+        }
+
+        private Stream<Object> samples(Class<?> type) {
+            var given = replies.stream().filter(type::isInstance).toList();
+            for (Object reply : given) {
+                String key = decider.toInput(reply, 1).key();
+                if (!key.equals(start.key())) {
+                    throw new IllegalArgumentException(
+                            ("The sample %s belongs to the instance %s, but the sample data has the key %s. Correct"
+                                            + " the sample, or name the event's key with correlate(…)")
+                                    .formatted(type.getSimpleName(), key, start.key()));
+                }
+            }
+            return !given.isEmpty()
+                    ? given.stream()
+                    : Stream.of(factory()
+                            .events(type)
+                            .filter(this::reachesInstance)
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    ("Cannot create a %s whose subject is the key %s. Pass a sample to replies(…). If"
+                                                    + " its subject is not the saga's key, add correlate(…) to the saga")
+                                            .formatted(type.getName(), start.key()))));
+        }
+
+        private boolean reachesInstance(Object event) {
+            try {
+                return decider.toInput(event, 1).key().equals(start.key());
+            } catch (RuntimeException rejectsMadeUpValues) {
+                return false;
+            }
+        }
+
+        private List<SagaInput> results(Step<?> step) {
+            var success = step.success();
+            List<Object> values = success == null ? List.of(true) : results(step.name(), success.type());
+            return values.stream()
+                    .<SagaInput>map(it -> new SagaInput.CallSucceeded(start.key(), step.name(), it))
+                    .toList();
+        }
+
+        private List<Object> results(String step, Class<?> type) {
+            List<Object> given = results.get(step);
+            return given != null
+                    ? given
+                    : List.of(factory()
+                            .result(type)
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "Cannot create a %s as the result of step %s. Pass a sample to results(\"%s\", …)"
+                                            .formatted(type.getName(), step, step))));
+        }
+
+        private SampleFactory factory() {
+            return new SampleFactory(start.data(), start.key());
+        }
+    }
+}

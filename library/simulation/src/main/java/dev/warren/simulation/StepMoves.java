@@ -1,0 +1,175 @@
+package dev.warren.simulation;
+
+import static dev.warren.simulation.Move.Kind.BEYOND_BOUNDS;
+import static dev.warren.simulation.Move.Kind.OPTIONAL;
+import static dev.warren.simulation.Move.Kind.RELIABLE;
+import static dev.warren.simulation.StepParticipant.Flag.COMPENSATION_SENT;
+import static dev.warren.simulation.StepParticipant.Flag.CONFIRMED;
+import static dev.warren.simulation.StepParticipant.Flag.DUPLICATED;
+import static dev.warren.simulation.StepParticipant.Flag.FAULTY;
+import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
+import static dev.warren.simulation.StepParticipant.Flag.REFUSED;
+import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
+
+import dev.warren.messaging.Decision;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists what one step's participant, its timer and an operator can do in a state.
+ *
+ * @param mayBeFaulty whether the bound on faulty steps lets this step time out, throw or repeat itself
+ */
+record StepMoves<T>(
+        StepsDecisions<T> decisions,
+        String key,
+        StepsWorld<T> world,
+        int index,
+        Step<T> step,
+        StepAnswers answers,
+        boolean mayBeFaulty,
+        List<Move<StepsWorld<T>>> moves) {
+
+    void addAll() {
+        StepParticipant participant = participant();
+        int previous = -1;
+        for (int attempt : participant.open()) {
+            if (attempt != previous) {
+                addAnswers(attempt);
+            }
+            previous = attempt;
+        }
+        addCompensationAnswers(participant.undo());
+        addCompensationAnswers(participant.earlierUndo());
+        addTimer();
+        if (!participant.is(DUPLICATED)) {
+            addDuplicates(SUCCEEDED, step.isCall() ? List.of() : answers.successes());
+            addDuplicates(REFUSED, answers.refusals());
+            addDuplicates(CONFIRMED, answers.confirmations());
+        }
+    }
+
+    private void addAnswers(int attempt) {
+        StepParticipant answered = participant().answered(attempt);
+        String success = answered.is(COMPENSATION_SENT)
+                ? "takes effect after its compensation, and answers"
+                : state().status() == StepState.Status.PENDING
+                        ? "takes effect and answers before the saga has reached it"
+                        : "takes effect and answers";
+        for (SagaInput input : answers.successes()) {
+            add(OPTIONAL, success, input, answered.tookEffect().with(SUCCEEDED));
+        }
+        if (attempt != StepParticipant.UNASKED && !answered.is(IN_EFFECT) && !answered.is(COMPENSATION_SENT)) {
+            String silence = "takes effect, but never answers";
+            moves.add(new Move<>(OPTIONAL, step.name(), silence, null, () -> world.with(index, answered.tookEffect())));
+        }
+        for (SagaInput input : answers.refusals()) {
+            add(OPTIONAL, "refuses", input, answered.with(REFUSED));
+        }
+        if (step.isCall()) {
+            var threw = new SagaInput.CallFailed(key, step.name(), attempt, "exception", false);
+            add(OPTIONAL, "refuses", new SagaInput.CallFailed(key, step.name(), attempt, "refused", true), answered);
+            addFault(OPTIONAL, "takes effect, but the call throws", threw, answered.tookEffect());
+            addFault(OPTIONAL, "has no effect, and the call throws", threw, answered);
+        }
+    }
+
+    private void addCompensationAnswers(StepParticipant.@Nullable Undo undo) {
+        var compensation = step.compensation();
+        if (undo == null || compensation == null) {
+            return;
+        }
+        String success = undo.isOvertaken() ? "confirms a compensation that came before its effect" : "is undone";
+        for (SagaInput input : answers.confirmations()) {
+            add(OPTIONAL, success, input, participant().confirmed(undo));
+        }
+        if (compensation.action() instanceof Step.Call<T>) {
+            var succeeded = new SagaInput.CompensationSucceeded(key, step.name(), undo.round());
+            add(OPTIONAL, success, succeeded, participant().succeeded(undo));
+            StepParticipant failed = participant().without(undo);
+            addFault(OPTIONAL, "is not undone, and the call throws", failure(undo, "exception", false), failed);
+            addFault(OPTIONAL, "refuses to be undone", failure(undo, "refused", true), failed);
+        }
+    }
+
+    private SagaInput failure(StepParticipant.Undo undo, String reason, boolean refused) {
+        return new SagaInput.CompensationFailed(key, step.name(), undo.round(), undo.attempt(), reason, refused);
+    }
+
+    private void addTimer() {
+        StepState state = state();
+        if (state.due() == null || !state.status().isWaiting()) {
+            return;
+        }
+        var timer = new SagaInput.TimedOut(key, step.name());
+        if (!state.sent()) {
+            add(RELIABLE, "is due for its retry", timer, participant());
+        } else if (state.status() == StepState.Status.RUNNING) {
+            addFault(RELIABLE, "times out", timer, participant());
+        } else {
+            addFault(RELIABLE, "does not confirm its compensation in time", timer, participant());
+        }
+    }
+
+    /** A duplicate that the saga ignores leads to the same state, so it does not count against any bound. */
+    private void addDuplicates(StepParticipant.Flag delivered, List<SagaInput> inputs) {
+        if (participant().is(delivered)) {
+            for (SagaInput input : inputs) {
+                if (!isIgnored(input)) {
+                    addFault(OPTIONAL, "answers twice", input, participant().with(DUPLICATED));
+                }
+            }
+        }
+    }
+
+    private boolean isIgnored(SagaInput input) {
+        try {
+            return decisions.decide(world, input) instanceof Decision.Ignored;
+        } catch (RuntimeException reportedWhenTheMoveIsMade) {
+            return false;
+        }
+    }
+
+    void addOperatorActions() {
+        StepState state = state();
+        boolean isRunning = state.status() == StepState.Status.RUNNING;
+        if (!state.status().isWaiting()) {
+            return;
+        }
+        if (!isRunning || (step.action() != null && world.saga().reason() == null)) {
+            addOperatorAction("is retried by an operator", new SagaInput.Retry(key, step.name()), participant());
+        }
+        if (!isRunning) {
+            var mark = new SagaInput.MarkCompensated(key, step.name());
+            addOperatorAction("is undone by an operator", mark, participant().undone());
+        }
+    }
+
+    private void addOperatorAction(String action, SagaInput input, StepParticipant next) {
+        moves.add(new Move<>(
+                mayBeFaulty ? OPTIONAL : BEYOND_BOUNDS,
+                step.name(),
+                action,
+                input,
+                () -> decisions.apply(world.afterOperatorAction().with(index, next.with(FAULTY)), input)));
+    }
+
+    private void addFault(Move.Kind kind, String action, SagaInput input, StepParticipant next) {
+        add(mayBeFaulty ? kind : BEYOND_BOUNDS, action, input, next.with(FAULTY));
+    }
+
+    private void add(Move.Kind kind, String action, SagaInput input, StepParticipant next) {
+        moves.add(new Move<>(kind, step.name(), action, input, () -> decisions.apply(world.with(index, next), input)));
+    }
+
+    private StepParticipant participant() {
+        return world.participants().get(index);
+    }
+
+    private StepState state() {
+        return world.saga().step(step.name());
+    }
+}

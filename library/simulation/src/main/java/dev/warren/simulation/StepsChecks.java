@@ -1,0 +1,129 @@
+package dev.warren.simulation;
+
+import static dev.warren.simulation.StepParticipant.Flag.COMPENSATION_SENT;
+import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
+import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
+
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/** The rules that every state of a saga definition must obey, and the user's invariants. */
+final class StepsChecks<T> {
+
+    static final String ADD_COMPENSATION =
+            "Add compensate(…) to the step, or noCompensation() if nothing needs undoing";
+
+    private final SagaModel<T> model;
+    private final List<Step<T>> steps;
+    private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants;
+    private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants;
+    private final Set<String> neverRun = new LinkedHashSet<>();
+
+    StepsChecks(
+            SagaModel<T> model,
+            List<Map.Entry<String, Predicate<SagaState<T>>>> invariants,
+            List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants) {
+        this.model = model;
+        this.invariants = invariants;
+        this.endInvariants = endInvariants;
+        steps = model.steps();
+        steps.forEach(step -> neverRun.add(step.name()));
+    }
+
+    /** Returns the steps that have not run in any state checked so far. */
+    Set<String> neverRun() {
+        return neverRun;
+    }
+
+    void check(StepsWorld<T> world) {
+        if (world.fault() != null) {
+            throw world.fault();
+        }
+        SagaState<T> saga = world.saga();
+        boolean hasParkedStep = false;
+        for (int index = 0; index < steps.size(); index++) {
+            Step<T> step = steps.get(index);
+            checkStep(step, saga, world.participants().get(index));
+            hasParkedStep |= saga.step(step.name()).status() == StepState.Status.PARKED;
+        }
+        if (saga.status() == SagaStatus.PARKED && !hasParkedStep) {
+            throw new Finding("It is parked although no compensation has failed");
+        }
+        checkFinalEvent(world);
+        if (saga.status() != SagaStatus.NOT_STARTED) {
+            invariants.forEach(it -> Finding.unless(() -> it.getValue().test(saga), it.getKey()));
+        }
+        if (saga.status() == SagaStatus.COMPLETED || saga.status() == SagaStatus.COMPENSATED) {
+            endInvariants.forEach(it -> Finding.unless(() -> it.getValue().test(saga, inEffect(world)), it.getKey()));
+        }
+    }
+
+    private void checkStep(Step<T> step, SagaState<T> saga, StepParticipant participant) {
+        String name = step.name();
+        StepState state = saga.step(name);
+        if (state.attempts() > 0 || state.status() == StepState.Status.COMPLETED) {
+            neverRun.remove(name);
+        }
+        if (state.status() == StepState.Status.RUNNING && participant.is(SUCCEEDED)) {
+            throw new Finding("Step %s waits for a reply that has already arrived".formatted(name));
+        }
+        if (saga.status() == SagaStatus.COMPLETED && participant.is(COMPENSATION_SENT)) {
+            throw new Finding("It has completed, but step %s was compensated".formatted(name));
+        }
+        if (saga.status() == SagaStatus.COMPLETED
+                && state.status() != StepState.Status.SKIPPED
+                && !participant.is(IN_EFFECT)) {
+            throw new Finding("It has completed, but step %s has not taken effect".formatted(name));
+        }
+        if (saga.status() == SagaStatus.COMPENSATED && participant.is(IN_EFFECT) && !step.needsNoCompensation()) {
+            throw step.compensation() != null
+                    ? new Finding("It has failed, but step %s is still in effect".formatted(name))
+                    : new Finding(
+                            "It has failed, but step %s is still in effect. %s".formatted(name, ADD_COMPENSATION),
+                            "!state.step(\"%s\").status().name().equals(\"NOT_COMPENSATED\")".formatted(name));
+        }
+    }
+
+    private void checkFinalEvent(StepsWorld<T> world) {
+        SagaStatus status = world.saga().status();
+        List<Class<?>> published = world.finalEvents();
+        boolean mustHaveOne = status == SagaStatus.COMPLETED || status == SagaStatus.COMPENSATED;
+        if (published.isEmpty() && !mustHaveOne) {
+            return;
+        }
+        // A late success reopens a failed saga, which has then already published its event.
+        var ending = status == SagaStatus.COMPLETED ? model.onSuccess() : model.onFailure();
+        boolean expectsOne = ending != null && (mustHaveOne || world.saga().ended());
+        boolean isRight = ending != null && expectsOne
+                ? published.size() == 1 && ending.type().isAssignableFrom(published.getFirst())
+                : published.isEmpty();
+        if (!isRight) {
+            throw new Finding("It is %s and must have published %s, but has published %s"
+                    .formatted(
+                            status,
+                            ending != null && expectsOne
+                                    ? ending.type().getSimpleName() + " exactly once"
+                                    : "no final event",
+                            published.stream().map(Class::getSimpleName).toList()));
+        }
+    }
+
+    private Set<String> inEffect(StepsWorld<T> world) {
+        var names = new LinkedHashSet<String>();
+        for (int index = 0; index < steps.size(); index++) {
+            if (world.participants().get(index).is(IN_EFFECT)) {
+                names.add(steps.get(index).name());
+            }
+        }
+        return names;
+    }
+}

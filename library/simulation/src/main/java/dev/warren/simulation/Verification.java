@@ -1,0 +1,47 @@
+package dev.warren.simulation;
+
+import static org.apiguardian.api.API.Status.STABLE;
+
+import java.util.List;
+import org.apiguardian.api.API;
+
+/**
+ * The result of a search that visited every state within its bounds and found no fault.
+ *
+ * @param name what was verified, such as {@code Saga trip}
+ * @param states the number of distinct states of the saga and its participants
+ * @param transitions the number of moves between them that were tried
+ * @param statesAtBound in how many states a bound on faulty steps or deadlines excluded a move
+ * @param bounds the limits of the search, as sentences
+ * @param assumptions what the participants must guarantee for the result to hold
+ */
+@API(status = STABLE)
+public record Verification(
+        String name, int states, long transitions, int statesAtBound, List<String> bounds, List<String> assumptions) {
+
+    public Verification {
+        bounds = List.copyOf(bounds);
+        assumptions = List.copyOf(assumptions);
+    }
+
+    /** Returns the report that the verifier prints. */
+    @Override
+    public String toString() {
+        String cut = statesAtBound == 0 ? "" : " In %s states, a bound excluded a move.".formatted(statesAtBound);
+        return "%s is verified: no fault in %s states and %s transitions.%s%n%s"
+                .formatted(name, states, transitions, cut, describe(bounds, assumptions));
+    }
+
+    static String describe(List<String> bounds, List<String> assumptions) {
+        String item = System.lineSeparator() + "  - ";
+        return "Bounds:%s%s%nAssumptions:%s%s"
+                .formatted(item, String.join(item, bounds), item, String.join(item, assumptions));
+    }
+
+    static int requireAtLeast(int least, int value, String what) {
+        if (value < least) {
+            throw new IllegalArgumentException("%s must be at least %s but was %s".formatted(what, least, value));
+        }
+        return value;
+    }
+}
