@@ -788,6 +788,11 @@
                                     <exclude>dev.warren.Event#journal()</exclude>
                                     <exclude>dev.warren.Event#plainSubject()</exclude>
                                     <exclude>dev.warren.Event#subject()</exclude>
+                                    <!-- New records: japicmp takes their inherited default methods for unimplemented ones. -->
+                                    <exclude>dev.warren.events.OrderEvent$FreeOrderCancelled</exclude>
+                                    <exclude>dev.warren.events.OrderEvent$FreeOrderConfirmed</exclude>
+                                    <exclude>dev.warren.events.OrderEvent$OrderFulfilled</exclude>
+                                    <exclude>dev.warren.events.PaymentStep$RefundCancelled</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

@@ -21,6 +21,8 @@ final class Checks {
     /** Not the list: countries come and go, rules of a version do not. */
     private static final Pattern COUNTRY = Pattern.compile("[A-Z]{2}");
 
+    private static final Pattern URL = Pattern.compile("[!-~]{1,2000}");
+
     private static final int SHOWN_CHARACTERS = 80;
 
     private Checks() {}
@@ -77,6 +79,13 @@ final class Checks {
         }
     }
 
+    /** The value is not shown, because its query may contain a session token. */
+    static void returnUrl(@Nullable String url) {
+        if (url != null && !URL.matcher(url).matches()) {
+            throw new InvalidFieldException("returnUrl", "must be 1 to 2000 ASCII characters without spaces");
+        }
+    }
+
     static Instant time(String text) {
         try {
             return Instant.parse(text);
@@ -99,6 +108,20 @@ final class Checks {
         MoneyRules.check(field, value);
         if (value.isNegative()) {
             throw new InvalidFieldException(field, "must not be negative but was " + value);
+        }
+    }
+
+    static void zero(String field, Money value) {
+        notNegative(field, value);
+        if (!value.isZero()) {
+            throw new InvalidFieldException(field, "must be zero but was " + value);
+        }
+    }
+
+    static void sumOfItems(Money total, Money sum) {
+        if (!total.equals(sum)) {
+            throw new InvalidFieldException(
+                    "total", "must be the sum of its items, %s, but was %s".formatted(sum, total));
         }
     }
 

@@ -27,6 +27,16 @@ public sealed interface OrderEvent extends Event {
         return Optional.of(orderId());
     }
 
+    /** The first event of an order, which lists what was ordered. */
+    sealed interface Placement extends OrderEvent {
+
+        List<OrderItem> items();
+
+        Money total();
+
+        String deliveryCountry();
+    }
+
     /**
      * An order was accepted. Its total is the sum of its items, which all have the same currency.
      *
@@ -39,7 +49,7 @@ public sealed interface OrderEvent extends Event {
             Money total,
             PaymentMethod paymentMethod,
             String deliveryCountry)
-            implements OrderEvent {
+            implements OrderEvent, Placement {
 
         /** The code for an unknown delivery country. ISO 3166-1 never assigns it to a country. */
         public static final String UNKNOWN_COUNTRY = "ZZ";
@@ -50,10 +60,7 @@ public sealed interface OrderEvent extends Event {
             Money sum = OrderItem.total(items);
             items = List.copyOf(items);
             Checks.positive("total", total);
-            if (!total.equals(sum)) {
-                throw new InvalidFieldException(
-                        "total", "must be the sum of its items, %s, but was %s".formatted(sum, total));
-            }
+            Checks.sumOfItems(total, sum);
             Checks.present("paymentMethod", paymentMethod);
             Checks.country("deliveryCountry", deliveryCountry);
         }
@@ -64,19 +71,28 @@ public sealed interface OrderEvent extends Event {
      *
      * @param paymentMethod the payment provider's token for the payment method, in lowercase
      * @param exactToken the token in its original case, or null if it has no uppercase letters
+     * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
      */
     record PaymentRequested(
             OrderId orderId,
             UserId userId,
             Money amount,
             String paymentMethod,
-            @Nullable String exactToken) implements OrderEvent {
+            @Nullable String exactToken,
+            @Nullable String returnUrl)
+            implements OrderEvent {
         public PaymentRequested {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("amount", amount);
             Checks.paymentMethod("paymentMethod", paymentMethod);
             Checks.exactToken(exactToken, paymentMethod);
+            Checks.returnUrl(returnUrl);
+        }
+
+        public PaymentRequested(
+                OrderId orderId, UserId userId, Money amount, String paymentMethod, @Nullable String exactToken) {
+            this(orderId, userId, amount, paymentMethod, exactToken, null);
         }
 
         public PaymentRequested(OrderId orderId, UserId userId, Money amount, String paymentMethod) {
@@ -100,6 +116,48 @@ public sealed interface OrderEvent extends Event {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("total", total);
+            Checks.present("reason", reason);
+        }
+    }
+
+    /** The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it. */
+    record OrderFulfilled(OrderId orderId, UserId userId) implements OrderEvent {
+
+        public OrderFulfilled {
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+        }
+    }
+
+    /**
+     * An order with a total of zero was accepted and confirmed in one step, without credit or a payment. Such orders
+     * have their own events because the schemas of the other order events promise a positive total.
+     *
+     * @param deliveryCountry an ISO 3166-1 alpha-2 code, or {@link OrderPlaced#UNKNOWN_COUNTRY}
+     */
+    record FreeOrderConfirmed(
+            OrderId orderId, UserId userId, List<OrderItem> items, Money total, String deliveryCountry)
+            implements Placement {
+
+        public FreeOrderConfirmed {
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+            Money sum = OrderItem.total(items);
+            items = List.copyOf(items);
+            Checks.zero("total", total);
+            Checks.sumOfItems(total, sum);
+            Checks.country("deliveryCountry", deliveryCountry);
+        }
+    }
+
+    /** An order with a total of zero was cancelled. There is nothing to release or refund. */
+    record FreeOrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason)
+            implements OrderEvent {
+
+        public FreeOrderCancelled {
+            Checks.present("orderId", orderId);
+            Checks.present("userId", userId);
+            Checks.zero("total", total);
             Checks.present("reason", reason);
         }
     }

@@ -8,7 +8,7 @@ import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
 /**
- * One line of an order. The unit price may be zero, but the order's total must be greater than zero.
+ * One line of an order. The unit price may be zero.
  *
  * @param sku the shop's identifier of the product, 1 to 64 characters
  * @param quantity the number of units, from 1 to 10,000

@@ -11,10 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token the payment provider's token for the payment method, in lowercase
  * @param exactToken the token in its original case, or null if it has no uppercase letters
+ * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
  */
 @API(status = STABLE)
 public record PaymentMethod(
-        Kind kind, String token, @Nullable String exactToken) {
+        Kind kind,
+        String token,
+        @Nullable String exactToken,
+        @Nullable String returnUrl) {
 
     /** The kind of payment method that a token represents. */
     public enum Kind {
@@ -25,6 +29,11 @@ public record PaymentMethod(
         Checks.present("kind", kind);
         Checks.paymentMethod("token", token);
         Checks.exactToken(exactToken, token);
+        Checks.returnUrl(returnUrl);
+    }
+
+    public PaymentMethod(Kind kind, String token, @Nullable String exactToken) {
+        this(kind, token, exactToken, null);
     }
 
     public PaymentMethod(Kind kind, String token) {
@@ -35,6 +44,11 @@ public record PaymentMethod(
     public static PaymentMethod spelled(String token) {
         String lower = token.toLowerCase(Locale.ROOT);
         return new PaymentMethod(Kind.CARD, lower, lower.equals(token) ? null : token);
+    }
+
+    /** Returns the same method with this return URL. */
+    public PaymentMethod returningTo(@Nullable String url) {
+        return new PaymentMethod(kind, token, exactToken, url);
     }
 
     /** Returns the token in its original case, as the payment provider expects it. */

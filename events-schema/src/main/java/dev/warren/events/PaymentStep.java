@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
 
-/** Payment events that report a pending payment, a manual or failed refund, or a dispute. */
+/** Payment events that report a pending payment, a manual, failed or cancelled refund, or a dispute. */
 @API(status = STABLE)
 public sealed interface PaymentStep extends PaymentEvent {
 
@@ -58,6 +58,16 @@ public sealed interface PaymentStep extends PaymentEvent {
     record RefundFailed(PaymentId paymentId, OrderId orderId, UserId userId, Money amount) implements PaymentStep {
         public RefundFailed {
             check(paymentId, orderId, userId, amount);
+        }
+    }
+
+    /** The shop cancelled a refund of {@code amount} at the provider. It may have been reported as successful earlier. */
+    record RefundCancelled(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String providerReference)
+            implements PaymentStep {
+
+        public RefundCancelled {
+            check(paymentId, orderId, userId, amount);
+            Checks.text("providerReference", providerReference, 200);
         }
     }
 

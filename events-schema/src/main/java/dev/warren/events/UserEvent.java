@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** The events that user-service publishes. */
 @API(status = STABLE)
@@ -85,12 +86,25 @@ public sealed interface UserEvent extends Event {
         }
     }
 
-    /** Credit was reserved for the order's total. */
-    record CreditReserved(OrderId orderId, UserId userId, Money amount) implements CreditEvent {
+    /**
+     * Credit was reserved for the order's total.
+     *
+     * @param waived true if the shop runs without credit limits, so that the order proceeds and nothing counts against
+     *     a limit; otherwise null
+     */
+    record CreditReserved(
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            @Nullable Boolean waived) implements CreditEvent {
         public CreditReserved {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("amount", amount);
+        }
+
+        public CreditReserved(OrderId orderId, UserId userId, Money amount) {
+            this(orderId, userId, amount, null);
         }
     }
 

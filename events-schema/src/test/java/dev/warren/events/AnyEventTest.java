@@ -85,6 +85,16 @@ class AnyEventTest {
                         .as((order, user, items, method, country) ->
                                 new OrderPlaced(order, user, items, OrderItem.total(items), method, country));
             }
+            if (type.eventClass() == OrderEvent.FreeOrderConfirmed.class) {
+                return Combinators.combine(
+                                uuids().map(OrderId::new),
+                                uuids().map(UserId::new),
+                                texts(64),
+                                CURRENCY.map(Money::zero),
+                                COUNTRY)
+                        .as((order, user, sku, zero, country) -> new OrderEvent.FreeOrderConfirmed(
+                                order, user, List.of(new OrderItem(sku, 2, zero)), zero, country));
+            }
             if (type.eventClass() == OrderEvent.PaymentRequested.class) {
                 return Combinators.combine(
                                 uuids().map(OrderId::new),
@@ -109,6 +119,10 @@ class AnyEventTest {
                 case "name", "providerReference" -> texts(200).asGeneric();
                 case "until" -> Arbitraries.longs().between(0, 1L << 42).map(Instant::ofEpochMilli);
                 case "email" -> emails().asGeneric();
+                case "waived" -> Arbitraries.<Object>just(true).injectNull(0.5);
+                case String name
+                when name.equals("total") && component.getDeclaringRecord() == OrderEvent.FreeOrderCancelled.class ->
+                    CURRENCY.map(Money::zero);
 
                 default -> {
                     long least = MAY_BE_ZERO.contains(component.getDeclaringRecord()) ? 0 : 1;
@@ -122,7 +136,10 @@ class AnyEventTest {
 
         private static Event event(Class<?> type, List<Object> values) {
             try {
-                return (Event) type.getDeclaredConstructors()[0].newInstance(values.toArray());
+                return (Event) type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
+                                .map(RecordComponent::getType)
+                                .toArray(Class<?>[]::new))
+                        .newInstance(values.toArray());
             } catch (ReflectiveOperationException e) {
                 throw new AssertionError("say how to make any " + type, e);
             }

@@ -35,6 +35,9 @@ class CatalogueTest {
                         "order.payment-requested.v1",
                         "order.confirmed.v1",
                         "order.cancelled.v1",
+                        "order.fulfilled.v1",
+                        "order.free-confirmed.v1",
+                        "order.free-cancelled.v1",
                         "payment.captured.v1",
                         "payment.declined.v1",
                         "payment.refunded.v1",
@@ -42,6 +45,7 @@ class CatalogueTest {
                         "payment.settling.v1",
                         "payment.refund-succeeded.v1",
                         "payment.refund-failed.v1",
+                        "payment.refund-cancelled.v1",
                         "payment.disputed.v1",
                         "payment.dispute-closed.v1",
                         "notification.sent.v1",
@@ -53,7 +57,8 @@ class CatalogueTest {
         assertThat(Catalogue.types().stream()
                         .filter(type -> Catalogue.newest(type).equals(type)))
                 .<Class<?>>map(EventType::eventClass)
-                .containsExactlyInAnyOrderElementsOf(Golden.records(Event.class).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Golden.records(Event.class).distinct().toList());
     }
 
     @Test

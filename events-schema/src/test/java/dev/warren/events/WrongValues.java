@@ -18,6 +18,9 @@ final class WrongValues {
     private static final List<String> MAY_BE_ZERO = List.of(
             "user.credit-limit-changed.v1 $.creditLimit",
             "user.credit-released.v1 $.amount",
+            "order.free-confirmed.v1 $.total",
+            "order.free-confirmed.v1 $.items[0].unitPrice",
+            "order.free-cancelled.v1 $.total",
             "order.placed.v1 $.items[0].unitPrice",
             "order.placed.v1 $.items[1].unitPrice",
             "order.placed.v2 $.items[0].unitPrice",
