@@ -8,6 +8,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.CreditDecider;
+import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.domain.UserInput;
 import dev.warren.users.storage.AccountStates;
 import io.micronaut.context.annotation.Context;
@@ -20,8 +21,10 @@ import jakarta.inject.Singleton;
 final class UserMessaging {
 
     @Context
-    Commands<UserInput, Account> commands(Messaging messaging, AccountStates states, LookingUp lookingUp) {
-        var commands = messaging.serve(UserService.PARTICIPANT, EventContract.PERSONAL, new CreditDecider(), states);
+    Commands<UserInput, Account> commands(
+            Messaging messaging, AccountStates states, LookingUp lookingUp, CreditSettings credit) {
+        var commands =
+                messaging.serve(UserService.PARTICIPANT, EventContract.PERSONAL, new CreditDecider(credit), states);
         messaging.answer(new Formats(ContractModule.forEvents()), lookingUp.answers());
         return commands;
     }

@@ -27,7 +27,12 @@ public record Credit(Money limit, Money reserved) {
     }
 
     Credit withLimit(Money limit) {
-        return new Credit(limit, reserved);
+        return isNone() ? upTo(limit) : new Credit(limit, reserved);
+    }
+
+    /** Without a limit and without reservations, the currency has no meaning yet and may change. */
+    boolean isNone() {
+        return limit.isZero() && reserved.isZero();
     }
 
     Credit reserve(Money amount) {

@@ -10,6 +10,7 @@ import dev.warren.users.domain.Reservation.Refused;
 import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
 import dev.warren.users.domain.Reservation.Tombstone;
+import dev.warren.users.domain.Reservation.Waived;
 import dev.warren.users.domain.UserInput.ChangeUser;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import dev.warren.users.domain.UserInput.OrderInput;
@@ -24,6 +25,17 @@ import org.jspecify.annotations.Nullable;
  * reserved: the order may have been cancelled before it heard of a refusal, and then it waits for the release.
  */
 public final class CreditDecider implements Decider<UserId, Account, UserInput, Void> {
+
+    private final CreditSettings settings;
+
+    /** With credit limits. */
+    public CreditDecider() {
+        this(new CreditSettings(true));
+    }
+
+    public CreditDecider(CreditSettings settings) {
+        this.settings = settings;
+    }
 
     @Override
     public UserInput toInput(Object event, long sequence) {
@@ -51,7 +63,7 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
         };
     }
 
-    private static Decision<Account, Void> decide(
+    private Decision<Account, Void> decide(
             Account account, @Nullable Reservation reservation, OrderInput input, Instant now) {
         if (reservation != null && !reservation.userId().equals(input.userId())) {
             return Decision.reject("order %s belongs to user %s but %s names user %s"
@@ -73,6 +85,11 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
                     case OrderPlaced again -> say(account, it);
                     case OrderCancelled order -> release(account, it, now);
                 };
+            case Waived it ->
+                switch (input) {
+                    case OrderPlaced again -> say(account, it);
+                    case OrderCancelled order -> say(account, released(it, nothing(order), now));
+                };
             case Refused it ->
                 switch (input) {
                     case OrderPlaced again -> say(account, it);
@@ -91,10 +108,13 @@ public final class CreditDecider implements Decider<UserId, Account, UserInput, 
         };
     }
 
-    private static Decision<Account, Void> reserve(Account account, OrderPlaced order, Instant now) {
+    private Decision<Account, Void> reserve(Account account, OrderPlaced order, Instant now) {
         var user = account.user();
         if (user == null || user.isErased()) {
             return refuse(account, order, CreditRefusal.UNKNOWN_USER, now);
+        }
+        if (!settings.creditLimits()) {
+            return say(account, new Waived(order.orderId(), order.userId(), order.total(), Answer.first(now)));
         }
         Money available = user.credit().available();
         if (!available.isSameCurrency(order.total())) {

@@ -26,6 +26,7 @@ public sealed interface Reservation {
     default boolean isAbout(Money total) {
         return switch (this) {
             case Reserved it -> it.amount().equals(total);
+            case Waived it -> it.amount().equals(total);
             case Refused it -> true;
             case Released it -> it.amount().equals(total) || it.amount().equals(Money.zero(total.getCurrencyUnit()));
             case Tombstone it -> it.currency().equals(total.getCurrencyUnit());
@@ -40,6 +41,14 @@ public sealed interface Reservation {
         }
     }
 
+    /** Accepted while credit limits were turned off, so the amount is not part of the user's reserved credit. */
+    record Waived(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
+        @Override
+        public CreditReserved event() {
+            return new CreditReserved(orderId, userId, amount, true);
+        }
+    }
+
     record Refused(OrderId orderId, UserId userId, CreditRefusal reason, Answer answer) implements Reservation {
         @Override
         public CreditRefused event() {
@@ -47,7 +56,7 @@ public sealed interface Reservation {
         }
     }
 
-    /** @param amount zero if the credit had been refused */
+    /** @param amount zero if the credit had been refused or waived */
     record Released(OrderId orderId, UserId userId, Money amount, Answer answer) implements Reservation {
         @Override
         public CreditReleased event() {

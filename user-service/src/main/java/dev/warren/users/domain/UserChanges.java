@@ -61,7 +61,7 @@ final class UserChanges {
     /** What is reserved and spent is in the account's currency, and nobody here knows a rate. */
     private static Decision<Account, Void> change(Account account, User user, ChangeCreditLimit command, Instant now) {
         var limit = user.credit().limit();
-        if (!limit.isSameCurrency(command.creditLimit())) {
+        if (!limit.isSameCurrency(command.creditLimit()) && !user.credit().isNone()) {
             return Decision.reject(
                     "the account of user %s uses %s, but the requested credit limit is in %s; send the limit in %s"
                             .formatted(
@@ -70,7 +70,7 @@ final class UserChanges {
                                     command.creditLimit().getCurrencyUnit(),
                                     limit.getCurrencyUnit()));
         }
-        if (limit.isEqual(command.creditLimit())) {
+        if (limit.equals(command.creditLimit())) {
             return Decision.ignore();
         }
         var next = user.next(user.credit().withLimit(command.creditLimit()));

@@ -18,6 +18,7 @@ import dev.warren.messaging.Commands;
 import dev.warren.users.Registering;
 import dev.warren.users.Registering.Registered;
 import dev.warren.users.domain.Account;
+import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.domain.Profile;
 import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
@@ -57,12 +58,19 @@ class UserController {
     private final Registering registering;
     private final Commands<UserInput, Account> commands;
     private final Users users;
+    private final CreditSettings credit;
 
-    UserController(NoArgGenerator ids, Registering registering, Commands<UserInput, Account> commands, Users users) {
+    UserController(
+            NoArgGenerator ids,
+            Registering registering,
+            Commands<UserInput, Account> commands,
+            Users users,
+            CreditSettings credit) {
         this.ids = ids;
         this.registering = registering;
         this.commands = commands;
         this.users = users;
+        this.credit = credit;
     }
 
     /**
@@ -78,7 +86,7 @@ class UserController {
         var id = new UserId(ids.generate());
         var profile = new Profile(body.name(), body.email());
         return registering
-                .register(new RegisterUser(id, profile, body.creditLimit(), IdempotencyKeys.of(http, caller)))
+                .register(new RegisterUser(id, profile, body.limit(credit), IdempotencyKeys.of(http, caller)))
                 .thenApply(UserController::created);
     }
 
@@ -110,6 +118,7 @@ class UserController {
     @Secured(Roles.OPERATOR)
     @UnlessChanged
     @ApiResponse(responseCode = "200", description = "The updated user.", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "The limit is not in the currency of the user's credit.")
     @ApiResponse(responseCode = "410", description = "The user was erased.")
     CompletionStage<HttpResponse<UserView>> changeCreditLimit(
             HttpRequest<?> http, Caller caller, String id, @Body Money creditLimit) {

@@ -14,6 +14,7 @@ import dev.warren.users.domain.Reservation.Refused;
 import dev.warren.users.domain.Reservation.Released;
 import dev.warren.users.domain.Reservation.Reserved;
 import dev.warren.users.domain.Reservation.Tombstone;
+import dev.warren.users.domain.Reservation.Waived;
 import java.sql.SQLException;
 import java.util.function.Function;
 import org.joda.money.CurrencyUnit;
@@ -24,6 +25,7 @@ final class ReservationRows {
 
     private enum Status {
         RESERVED,
+        WAIVED,
         REFUSED,
         RELEASED,
         TOMBSTONE
@@ -50,6 +52,7 @@ final class ReservationRows {
         var answer = new Answer(row.number("sequence"), saidAt);
         return switch (Status.valueOf(row.text("status"))) {
             case RESERVED -> new Reserved(order, user, money(row), answer);
+            case WAIVED -> new Waived(order, user, money(row), answer);
             case REFUSED -> new Refused(order, user, CreditRefusal.valueOf(row.text("reason")), answer);
             case RELEASED -> new Released(order, user, money(row), answer);
             case TOMBSTONE -> new Tombstone(order, user, money(row).getCurrencyUnit(), answer);
@@ -63,6 +66,7 @@ final class ReservationRows {
     private static Status status(Reservation reservation) {
         return switch (reservation) {
             case Reserved it -> Status.RESERVED;
+            case Waived it -> Status.WAIVED;
             case Refused it -> Status.REFUSED;
             case Released it -> Status.RELEASED;
             case Tombstone it -> Status.TOMBSTONE;
@@ -76,6 +80,7 @@ final class ReservationRows {
     private static Money money(Reservation reservation) {
         return switch (reservation) {
             case Reserved it -> it.amount();
+            case Waived it -> it.amount();
             case Released it -> it.amount();
             case Tombstone it -> Money.zero(it.currency());
             case Refused it ->

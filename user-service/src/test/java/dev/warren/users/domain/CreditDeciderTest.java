@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.OrderEvent;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.simulation.Story;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import java.util.List;
 import org.joda.money.Money;
@@ -62,6 +63,33 @@ class CreditDeciderTest {
                 .when(placed(euros("57.50")))
                 .expectState(accountOf(aUserWithReserved(LIMIT), reservation))
                 .expectPublished(eventOf(reservation));
+    }
+
+    @Test
+    void without_credit_limits_any_order_of_a_known_user_proceeds_and_uses_no_credit() {
+        var unlimited = new CreditDecider(new CreditSettings(false));
+        Money total = Money.parse("JPY 900000");
+        var waived = new Reservation.Waived(ORDER, USER, total, Answer.first(START));
+
+        Story.of(unlimited)
+                .givenState(accountOf(aUser()))
+                .at(START)
+                .when(placed(total))
+                .expectState(accountOf(aUser(), waived))
+                .expectPublished(eventOf(waived));
+        Story.of(unlimited).at(START).when(placed(total)).expectState(accountOfNobody(aRefusal(UNKNOWN_USER)));
+    }
+
+    @Test
+    void a_waived_order_releases_nothing_even_after_credit_limits_are_turned_on() {
+        var waived = new Reservation.Waived(ORDER, USER, TOTAL, Answer.first(START));
+        var released = new Reservation.Released(
+                ORDER, USER, euros("0.00"), Answer.first(START).next(START));
+
+        given(accountOf(aUserWithReserved(TOTAL), waived))
+                .at(START)
+                .when(new OrderCancelled(ORDER, USER, TOTAL))
+                .expectState(accountOf(aUserWithReserved(TOTAL), released));
     }
 
     @Test

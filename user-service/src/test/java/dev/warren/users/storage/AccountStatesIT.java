@@ -92,6 +92,11 @@ class AccountStatesIT {
                 refused,
                 Stream.of(
                         aReservation(),
+                        new Reservation.Waived(
+                                aReservation().orderId(),
+                                USER,
+                                TOTAL,
+                                aReservation().answer()),
                         aReleasedReservation(),
                         Fixtures.aReleaseAfterARefusal(),
                         anOrderCancelledBeforeItWasPlaced()));
