@@ -2,6 +2,11 @@ info:
   openapi: /openapi
   asyncapi: /asyncapi
 
+warren:
+  gateway:
+    # Stripe's events about a dispute contain its evidence, of up to 150,000 characters.
+    routes: path=/webhooks/stripe to=payment-service max-upload=1MB
+
 micronaut:
   application:
     name: order-service

@@ -41,6 +41,9 @@ const BY_TYPE = new Map(
   ]),
 );
 
+/** A free order skips the steps before its end. */
+const FREE = new Map([["order.free-confirmed", { step: "ended", isBad: false }], ["order.free-cancelled", { step: "ended", isBad: true }]]);
+
 const BY_ID = new Map(STEPS.map((step) => [step.id, step]));
 
 export const stepOf = (id) => BY_ID.get(id);
@@ -50,13 +53,19 @@ export const stepOf = (id) => BY_ID.get(id);
  *
  * @returns {{step: string, isBad: boolean}|undefined} nothing if it is none of an order's
  */
-export const placeOf = (type) => BY_TYPE.get(type.replace(/\.v\d+$/, ""));
+export function placeOf(type) {
+  const name = type.replace(/\.v\d+$/, "");
+  return BY_TYPE.get(name) ?? FREE.get(name);
+}
 
 const EVENTS = {
   "order.placed": "placed the order",
   "order.payment-requested": "requested the payment",
   "order.confirmed": "confirmed the order",
   "order.cancelled": "cancelled the order",
+  "order.fulfilled": "marked the order as fulfilled",
+  "order.free-confirmed": "confirmed the free order",
+  "order.free-cancelled": "cancelled the free order",
   "user.credit-reserved": "reserved the credit",
   "user.credit-refused": "refused to reserve the credit",
   "user.credit-released": "released the credit",
@@ -67,6 +76,7 @@ const EVENTS = {
   "payment.settling": "started waiting for the bank",
   "payment.refund-succeeded": "completed a refund",
   "payment.refund-failed": "reported a failed refund",
+  "payment.refund-cancelled": "reported a cancelled refund",
   "payment.disputed": "reported a dispute",
   "payment.dispute-closed": "reported the dispute as closed",
   "notification.sent": "sent an email",

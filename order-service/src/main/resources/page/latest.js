@@ -36,9 +36,8 @@ export function latest() {
     if (!place) {
       return;
     }
-    if (place.step === "placed") {
+    if (place.step === "placed" || type.startsWith("order.free-confirmed.")) {
       fresh = [{ id, total: data.total, placed: Date.parse(time), says: "placed", tone: "info", took: null }, ...fresh].slice(0, MOST_SHOWN);
-      return;
     }
     const order = shown.find((it) => it.id === id) ?? fresh.find((it) => it.id === id);
     if (order && place.step === "ended") {

@@ -5,6 +5,12 @@ import { h, table } from "./dom.js";
 import { because, clock, money, shortId } from "./words.js";
 
 const ACTIONS = { AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "choose another card" };
+const REFUNDS = {
+  REPLACED: "FAILED, replaced by a new refund",
+  REPAID: "REPAID another way",
+  CANCELLED: "CANCELLED at the provider",
+  WITHDRAWN: "WITHDRAWN: the provider showed a dispute or other refunds",
+};
 const byTime = (one, other) => Date.parse(one.updatedAt) - Date.parse(other.updatedAt);
 const status = (it) => it.status + (it.reason ? `: ${because(it.reason)}` : "");
 
@@ -31,8 +37,8 @@ export function orderParts({ api, say }, reload) {
     const waits = it.action ? `: the customer must ${ACTIONS[it.action]} by ${clock(it.until)}` : "";
     const rows = [
       ["Payment", money(it.amount), status(it) + waits, it.captureReference ?? ""],
-      ...it.refunds.map((refund) => ["Refund", money(refund.amount), refund.status.replace("REPLACED", "FAILED, replaced by a new refund"), refund.reference ?? ""]),
-      ...it.disputes.map((dispute) => ["Dispute", money(dispute.amount), dispute.outcome ?? `OPEN: respond by ${clock(dispute.until)}`, dispute.reference]),
+      ...it.refunds.map((refund) => ["Refund", money(refund.amount), REFUNDS[refund.status] ?? refund.status, refund.reference ?? ""]),
+      ...it.disputes.map((dispute) => ["Dispute", money(dispute.amount), dispute.outcome ?? (dispute.status?.endsWith("under_review") ? "OPEN: under review" : `OPEN: respond by ${clock(dispute.until)}`), dispute.reference]),
     ];
     const { currency } = it.amount;
     const refund = asking(
@@ -43,9 +49,12 @@ export function orderParts({ api, say }, reload) {
     const retry = asking(
       { title: "Retry at the payment provider?", text: "Check the provider's records first. Retry only if the money has not already been charged or refunded in another way.", action: "Retry" },
       () => api.post(`/payments/${it.id}/retry`), { class: "operators" });
+    const repaid = asking(
+      { title: "Mark the failed refund as repaid?", text: "Do this only if the customer has received the money another way. No money moves.", action: "Mark as repaid" },
+      () => api.post(`/payments/${it.id}/repaid`), { class: "operators" });
     return h("div", {},
       table("Payments of the order", ["Type", "Amount", "Status", "Provider reference"], rows, { id: "order-payment" }),
-      h("p", {}, { CAPTURED: refund, REFUND_FAILED: retry, UNRESOLVED: retry }[it.status]));
+      h("p", { class: "row" }, ...({ CAPTURED: [refund], REFUND_FAILED: [retry, repaid], UNRESOLVED: [retry] }[it.status] ?? [])));
   }
 
   function mail(it) {
@@ -59,7 +68,8 @@ export function orderParts({ api, say }, reload) {
     return [it.template, it.channel, status(it), clock(it.updatedAt), h("div", { class: "row" }, read, again)];
   }
 
-  const customer = ({ name, email, credit }) => h("p", { id: "order-customer" }, `${name}, ${email}; ${money(credit.available)} of ${money(credit.limit)} credit available`);
+  const customer = ({ name, email, credit }) => h("p", { id: "order-customer" }, `${name}, ${email}`,
+    Number(credit.limit.amount) === 0 ? "" : `; ${money(credit.available)} of ${money(credit.limit)} credit available`);
   const note = (it) => h("p", { class: "mail" }, h("span", { class: "soft" }, `${clock(it.at)}, ${it.byWhom}, order ${shortId(it.orderId)}: `), it.text);
 
   return ({ order, user, payments, notifications, notes }) => [

@@ -22,14 +22,14 @@ const DELAYED = {
 /**
  * An order's state for people: where it is, whom it waits for, what comes next. Pure.
  *
- * @param {{status: string, reason: ?string, settled: boolean, waitingFor: ?string}} order
+ * @param {{status: string, reason: ?string, settled: boolean, waitingFor: ?string, fulfilledAt: ?string}} order
  * @returns {{state: string, tone: string, waits: string, next: string}}
  */
-export function orderInWords({ status, reason, settled, waitingFor }) {
+export function orderInWords({ status, reason, settled, waitingFor, fulfilledAt }) {
   switch (status) {
     case "CONFIRMED":
       return {
-        state: "Confirmed", tone: "good",
+        state: fulfilledAt ? "Confirmed and fulfilled" : "Confirmed", tone: "good",
         waits: "nothing",
         next: "None. If the order is cancelled, the payment is refunded and the credit is released.",
       };

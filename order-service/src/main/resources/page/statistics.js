@@ -73,12 +73,13 @@ export function statistics(length = 120) {
       const at = Date.parse(time);
       const key = place.isBad ? `${place.step}!` : place.step;
       now.steps.set(key, (now.steps.get(key) ?? 0) + 1);
-      if (place.step === "placed") {
+      if (place.step === "placed" || type.startsWith("order.free-confirmed.")) {
         now.accepted++;
         accepted++;
         placedAt.set(order, at);
         forgetOldest(placedAt);
-      } else if (place.step === "ended") {
+      }
+      if (place.step === "ended") {
         end(order, place.isBad, at);
       }
       if (place.step === "told" && placedAt.has(order)) {

@@ -16,6 +16,8 @@ public final class NotificationService {
                     "user.erased.v1",
                     "order.confirmed.v1",
                     "order.cancelled.v1",
+                    "order.free-confirmed.v1",
+                    "order.free-cancelled.v1",
                     "payment.settling.v1",
                     "payment.refund-succeeded.v1",
                     "payment.refund-failed.v1"));

@@ -42,6 +42,9 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case UserEvent.UserErased it -> new UserErased(it.userId());
             case OrderEvent.OrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total(), it.reason());
+            case OrderEvent.FreeOrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
+            case OrderEvent.FreeOrderCancelled it ->
+                new OrderCancelled(it.orderId(), it.userId(), it.total(), it.reason());
             case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence);
             case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
             case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);
@@ -49,7 +52,7 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
                 throw new IllegalArgumentException("notification-service does not consume "
                         + event.getClass().getSimpleName()
                         + "; it consumes only user events, OrderConfirmed, OrderCancelled,"
-                        + " PaymentSettling, RefundSucceeded and RefundFailed");
+                        + " FreeOrderConfirmed, FreeOrderCancelled, PaymentSettling, RefundSucceeded and RefundFailed");
         };
     }
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** The words of one mail. */
 public record MailText(String subject, String plain, String html) {
 
-    private static final Set<String> KNOWN = Set.of("name", "order", "total", "reason");
+    private static final Set<String> KNOWN = Set.of("name", "order", "total", "payment", "reason");
 
     /** Read when the service starts, so that a broken one is found then. */
     private static final List<Templates> TEMPLATES =
@@ -55,6 +55,10 @@ public record MailText(String subject, String plain, String html) {
                 notice.orderId().toString(),
                 "total",
                 notice.total().toString(),
+                "payment",
+                notice.total().isZero()
+                        ? "there is nothing to pay"
+                        : "we have received your payment of " + notice.total(),
                 "reason",
                 notice.reason() == null ? "" : inWords(notice.reason()));
         var templates = TEMPLATES.get(notice.topic().kind().ordinal());

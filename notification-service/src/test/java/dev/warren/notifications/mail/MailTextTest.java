@@ -38,6 +38,22 @@ class MailTextTest {
     }
 
     @Test
+    void the_confirmation_of_a_free_order_mentions_no_payment() {
+        var notice = new Notice(
+                Fixtures.CANCELLATION.id(),
+                Fixtures.ORDER,
+                Fixtures.ADA,
+                Topic.ORDER_CONFIRMED,
+                Channel.EMAIL,
+                Fixtures.TOTAL.multipliedBy(0),
+                null);
+
+        assertThat(MailText.of(notice, "Ada").plain())
+                .contains("nothing to pay")
+                .doesNotContain("payment");
+    }
+
+    @Test
     void a_template_that_asks_for_something_else_is_refused() {
         assertThatThrownBy(() -> TextTemplate.of("Hello {nam}", Set.of("name"))).hasMessageContaining("{nam}");
     }

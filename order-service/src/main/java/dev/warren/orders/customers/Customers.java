@@ -1,10 +1,12 @@
 package dev.warren.orders.customers;
 
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.RequestException;
@@ -29,6 +31,8 @@ public final class Customers {
 
     private static final Request<UserLookup, UserLookup.Found> LOOKUP = EventContract.request(Catalogue.USER_LOOKUP);
 
+    private static final Duration REQUIRED_DEADLINE = Duration.ofSeconds(5);
+
     private final Requests requests;
     private final Duration deadline;
 
@@ -41,6 +45,23 @@ public final class Customers {
     public CompletableFuture<Customer> find(UserId user, Format format) {
         return requests.ask(LOOKUP, new UserLookup(user), deadline, format)
                 .handle((found, failure) -> failure == null ? new Known(found) : unanswered(user, failure));
+    }
+
+    /**
+     * Looks up a user for a request that cannot proceed without one.
+     *
+     * @return fails with a 400 problem if the user is unknown or erased, and with {@link UnavailableException} if
+     *     user-service does not reply
+     */
+    public CompletableFuture<UserLookup.Found> requireKnown(UserId user) {
+        return requests.ask(LOOKUP, new UserLookup(user), REQUIRED_DEADLINE, Format.JSON)
+                .exceptionally(failure -> {
+                    if (failure instanceof RequestException request && request.reason() == Reason.NOT_FOUND) {
+                        throw ProblemException.invalid(
+                                "userId", user.value(), "must be a registered user but was " + user);
+                    }
+                    throw new UnavailableException("user-service did not reply", Duration.ofSeconds(2), failure);
+                });
     }
 
     private static Customer unanswered(UserId user, Throwable failure) {

@@ -16,12 +16,15 @@ import dev.warren.edge.security.Roles;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
+import dev.warren.orders.customers.Customers;
 import dev.warren.orders.placing.OpenOrders;
 import dev.warren.orders.placing.Placing;
 import dev.warren.orders.placing.Placing.Placed;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
+import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
+import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
@@ -46,6 +49,7 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Orders: placed and cancelled without waiting for what follows, and read at any time. */
@@ -60,6 +64,8 @@ class OrderController {
     private final Commands<OrderInput, Order> commands;
     private final Orders orders;
     private final OrderEvents events;
+    private final CheckoutRules rules;
+    private final Customers customers;
 
     OrderController(
             NoArgGenerator ids,
@@ -68,7 +74,9 @@ class OrderController {
             OpenOrders openOrders,
             Commands<OrderInput, Order> commands,
             Orders orders,
-            OrderEvents events) {
+            OrderEvents events,
+            CheckoutRules rules,
+            Customers customers) {
         this.ids = ids;
         this.placing = placing;
         this.pricing = pricing;
@@ -76,6 +84,8 @@ class OrderController {
         this.commands = commands;
         this.orders = orders;
         this.events = events;
+        this.rules = rules;
+        this.customers = customers;
     }
 
     /**
@@ -97,16 +107,25 @@ class OrderController {
     CompletionStage<HttpResponse<OrderView>> placeOrder(
             HttpRequest<?> http, Caller caller, @Body @Valid OrderRequest request) {
         caller.requireSelf("userId", request.userId().value());
+        rules.requireAllowed(request.returnUrl());
         openOrders.requireRoom();
         String key = IdempotencyKeys.of(http);
         // The prices may come on another thread, and the order belongs to this request's trace.
         var context = PropagatedContext.getOrEmpty();
         return pricing.price(request, key)
+                .thenCompose(this::ofKnownUser)
                 .thenComposeAsync(
                         priced -> placing.place(
                                 new OrderId(ids.generate()), id -> pricing.payable(priced.toPurchase(id, key))),
                         next -> context.wrap(next).run())
                 .thenApply(OrderController::accepted);
+    }
+
+    /** The credit step rejects unknown users, but a free order skips it. */
+    private CompletionStage<OrderRequest> ofKnownUser(OrderRequest order) {
+        return order.isFree()
+                ? customers.requireKnown(order.userId()).thenApply(user -> order)
+                : CompletableFuture.completedFuture(order);
     }
 
     /** A problem with one more member. */
@@ -139,21 +158,39 @@ class OrderController {
         return placed.isReplay() ? answer.header("Idempotent-Replayed", "true") : answer;
     }
 
-    /** Cancels an order. Repeating the request has no further effect. */
+    /**
+     * Cancels an order. Repeating the request has no further effect. Once the order is fulfilled or the cancellation
+     * window has ended, only support and operators can cancel it.
+     */
     @Post("/{id}/cancel")
     @Consumes(MediaType.ALL)
     @ApiResponse(
             responseCode = "202",
             description = "The order is cancelled. Its credit is released and any payment is refunded asynchronously.",
             useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "The customer can no longer cancel the order.")
     @ExecuteOn(TaskExecutors.BLOCKING)
     CompletionStage<HttpResponse<OrderView>> cancelOrder(String id, Caller caller) throws SQLException {
         var order = new OrderId(Ids.parse("id", id));
         // Whose an order is never changes, so nothing can come between the look and the command.
         if (caller.only().isPresent()) {
             own(order, caller);
+            return accepted(id, new CancelOwnOrder(order, rules.cancellationWindow()));
         }
         return accepted(id, new CancelOrder(order));
+    }
+
+    /**
+     * Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Repeating the request has no
+     * further effect.
+     */
+    @Post("/{id}/fulfill")
+    @Consumes(MediaType.ALL)
+    @Secured(Roles.OPERATOR)
+    @ApiResponse(responseCode = "202", description = "The order is marked as fulfilled.", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "The order is not confirmed.")
+    CompletionStage<HttpResponse<OrderView>> fulfillOrder(String id) {
+        return accepted(id, new FulfillOrder(new OrderId(Ids.parse("id", id))));
     }
 
     /** Resends the request that the order is waiting on, with a new event id. */

@@ -3,6 +3,7 @@ package dev.warren.orders.http;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.InvalidFieldException;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
@@ -30,7 +31,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of {@code POST /orders}.
  *
+ * @param paymentMethod the payment provider's token, such as the ID of a Stripe ConfirmationToken or PaymentMethod;
+ *     required unless the total is zero
  * @param deliveryCountry the destination country as an ISO 3166-1 alpha-2 code; {@code ZZ} (unknown) if omitted
+ * @param returnUrl the page to which the customer returns after authenticating the payment. It must be allowed by
+ *     {@code orders.return-urls}, and it must not contain personal data; the shop's default if omitted
  */
 @Introspected
 record OrderRequest(
@@ -39,12 +44,13 @@ record OrderRequest(
         @NotNull(message = PRESENT) @ArraySchema(minItems = 1, maxItems = OrderRequest.MOST_ITEMS)
         List<@NotNull(message = PRESENT) @Valid Item> items,
 
-        @NotNull(message = PRESENT)
-        @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
+        @Nullable @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
         String paymentMethod,
 
         @Nullable @Country @Schema(pattern = "^(" + Countries.CODES + ")$")
-        String deliveryCountry) {
+        String deliveryCountry,
+
+        @Nullable String returnUrl) {
 
     static final String SKU = "(?s)(?=.{1,64}\\z)[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*";
     static final String SKU_RULE = "must be 1 to 64 characters, not blank, without control characters";
@@ -87,17 +93,25 @@ record OrderRequest(
                         price.apply(i),
                         items.get(i).taxRate()))
                 .toList();
-        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry);
+        return new OrderRequest(userId, priced, paymentMethod, deliveryCountry, returnUrl);
+    }
+
+    /** Whether every item has a price of zero. */
+    boolean isFree() {
+        return items.stream()
+                .allMatch(it -> it.unitPrice() != null && it.unitPrice().isZero());
     }
 
     private Money price(int item) {
-        Money price = items.get(item).unitPrice();
-        if (price == null) {
-            String field = "items[%s].unitPrice".formatted(item);
+        return required("items[%s].unitPrice".formatted(item), items.get(item).unitPrice());
+    }
+
+    private static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
             throw new ProblemException(HttpStatus.BAD_REQUEST, Codes.MISSING_FIELD, field + " " + PRESENT)
                     .at(field, null);
         }
-        return price;
+        return value;
     }
 
     /**
@@ -125,8 +139,13 @@ record OrderRequest(
         }
         String country = deliveryCountry == null ? OrderPlaced.UNKNOWN_COUNTRY : deliveryCountry;
         var ordered = items.stream().map(Item::toOrderItem).toList();
+        if (isFree()) {
+            return new Purchase(
+                    new FreeOrderConfirmed(id, userId, ordered, OrderItem.total(ordered), country), idempotencyKey);
+        }
+        var method =
+                PaymentMethod.spelled(required("paymentMethod", paymentMethod)).returningTo(returnUrl);
         try {
-            var method = PaymentMethod.spelled(paymentMethod);
             var placed = new OrderPlaced(id, userId, ordered, OrderItem.total(ordered), method, country);
             return new Purchase(placed, idempotencyKey);
         } catch (InvalidFieldException e) {

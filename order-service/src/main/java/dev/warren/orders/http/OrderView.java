@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An order.
  *
+ * @param paymentMethod the payment provider's token; {@code none} if the total is zero
  * @param deliveryCountry an ISO 3166-1 alpha-2 code; {@code ZZ} if the country is unknown
  * @param reason why the order was cancelled; null unless it is cancelled
  * @param settled whether the order is confirmed or cancelled and no credit release or refund is pending
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
  *     {@code credit release and refund}; null once the order is settled
  * @param deadline when the order times out and is cancelled; null once it is confirmed or cancelled
+ * @param fulfilledAt when the shop marked the confirmed order as fulfilled; otherwise null
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -42,7 +44,8 @@ record OrderView(
         @Nullable String waitingFor,
         @Nullable Instant deadline,
         Instant placedAt,
-        Instant updatedAt) {
+        Instant updatedAt,
+        @Nullable Instant fulfilledAt) {
 
     static OrderView of(Order order) {
         var placed = order.purchase().placed();
@@ -51,7 +54,7 @@ record OrderView(
                 placed.userId(),
                 placed.items(),
                 placed.total(),
-                placed.paymentMethod().spelling(),
+                order.purchase().method().spelling(),
                 placed.deliveryCountry(),
                 order.status(),
                 order instanceof Cancelled cancelled ? cancelled.reason() : null,
@@ -59,7 +62,8 @@ record OrderView(
                 waitingFor(order),
                 order instanceof Open open ? open.deadline() : null,
                 order.progress().placedAt(),
-                order.progress().updatedAt());
+                order.progress().updatedAt(),
+                order instanceof Confirmed confirmed ? confirmed.fulfilledAt() : null);
     }
 
     private static @Nullable String waitingFor(Order order) {

@@ -68,6 +68,9 @@ final class Pricing {
     }
 
     Purchase payable(Purchase purchase) {
+        if (purchase.total().isZero()) {
+            return purchase;
+        }
         provider.refusesCharge(purchase.total()).ifPresent(rule -> {
             throw ProblemException.invalid("total", purchase.total().getAmount().toPlainString(), rule);
         });

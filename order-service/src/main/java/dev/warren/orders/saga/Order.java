@@ -67,7 +67,14 @@ public sealed interface Order {
      */
     record Delay(String party, long sequence) {}
 
-    record Confirmed(Purchase purchase, Progress progress) implements Order {}
+    /** @param fulfilledAt null until the shop marks the order as fulfilled */
+    record Confirmed(
+            Purchase purchase, Progress progress, @Nullable Instant fulfilledAt) implements Order {
+
+        public Confirmed(Purchase purchase, Progress progress) {
+            this(purchase, progress, null);
+        }
+    }
 
     record Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding)
             implements Order {

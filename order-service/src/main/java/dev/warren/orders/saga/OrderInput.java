@@ -6,9 +6,11 @@ import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that can happen to an order. */
 public sealed interface OrderInput {
@@ -25,6 +27,7 @@ public sealed interface OrderInput {
             "payment.settling.v1",
             "payment.refund-succeeded.v1",
             "payment.refund-failed.v1",
+            "payment.refund-cancelled.v1",
             "payment.disputed.v1",
             "payment.dispute-closed.v1");
 
@@ -37,7 +40,17 @@ public sealed interface OrderInput {
         }
     }
 
+    /** Support or an operator cancels the order, which is always allowed. */
     record CancelOrder(OrderId orderId) implements OrderInput {}
+
+    /**
+     * The customer cancels the order.
+     *
+     * @param window for how long after the confirmation that is allowed; null for no limit
+     */
+    record CancelOwnOrder(OrderId orderId, @Nullable Duration window) implements OrderInput {}
+
+    record FulfillOrder(OrderId orderId) implements OrderInput {}
 
     /** Somebody finds that the answer which the order waits for was lost. */
     record ResendRequest(OrderId orderId) implements OrderInput {}

@@ -12,8 +12,10 @@ import static dev.warren.orders.saga.Outstanding.RELEASE_AND_REFUND;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent;
+import dev.warren.events.OrderEvent.FreeOrderCancelled;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.OrderEvent.OrderFulfilled;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Decider;
@@ -24,10 +26,12 @@ import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
+import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
 import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
+import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentDelayed;
@@ -72,6 +76,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 switch (input) {
                     case PlaceOrder order -> place(order.purchase(), now);
                     case CancelOrder unknown -> ignore();
+                    case CancelOwnOrder unknown -> ignore();
+                    case FulfillOrder unknown -> ignore();
                     case ResendRequest unknown -> ignore();
                     case DeadlinePassed unknown -> ignore();
                     case Answer answer -> impossible(answer, "there is no such order");
@@ -84,6 +90,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
                     case CancelOrder wish -> cancel(it, BY_CUSTOMER, RELEASE, now);
+                    case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE, now);
+                    case FulfillOrder wish -> notConfirmed(it);
                     case ResendRequest wish -> say(it.again(now), it.purchase().placed());
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
@@ -100,6 +108,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
                     case CancelOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case FulfillOrder wish -> notConfirmed(it);
                     case ResendRequest wish -> say(it.again(now), paymentRequested(it.purchase()));
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
@@ -114,7 +124,9 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured again -> ignore();
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case DeadlinePassed late -> ignore();
-                    case CancelOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case CancelOrder wish -> cancelConfirmed(it, now);
+                    case CancelOwnOrder wish -> cancelIfAllowed(it, wish.window(), now);
+                    case FulfillOrder wish -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
                     case ResendRequest wish -> nothingToResend(it);
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
@@ -130,6 +142,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
                     case DeadlinePassed late -> ignore();
                     case CancelOrder again -> ignore();
+                    case CancelOwnOrder again -> ignore();
+                    case FulfillOrder wish -> notConfirmed(it);
                     case ResendRequest wish -> resend(it, now);
                     case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
@@ -141,6 +155,9 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private Decision<Order, Void> place(Purchase order, Instant now) {
+        if (order.isFree()) {
+            return say(new Confirmed(order, Progress.start(now)), order.placed());
+        }
         return say(
                 new AwaitingCredit(
                         order, Progress.start(now), now.plus(deadlines.get().creditDeadline())),
@@ -161,7 +178,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 order.userId(),
                 order.total(),
                 order.paymentMethod(),
-                order.placed().paymentMethod().exactToken());
+                order.method().exactToken(),
+                order.method().returnUrl());
     }
 
     /** The payment ends its own wait, and has a minute to say so. */
@@ -182,6 +200,37 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         return say(
                 new Confirmed(order, it.progress().next(now)),
                 new OrderConfirmed(order.id(), order.userId(), order.total()));
+    }
+
+    private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
+        var order = it.purchase();
+        return say(new Confirmed(order, it.progress().next(now), now), new OrderFulfilled(order.id(), order.userId()));
+    }
+
+    private static Decision<Order, Void> notConfirmed(Order it) {
+        return Decision.reject(
+                "order %s is %s, and only a CONFIRMED order can be fulfilled".formatted(it.id(), it.status()));
+    }
+
+    private static Decision<Order, Void> cancelIfAllowed(Confirmed it, @Nullable Duration window, Instant now) {
+        if (it.fulfilledAt() != null) {
+            return Decision.reject("order %s is fulfilled; ask the shop's support to cancel it".formatted(it.id()));
+        }
+        // Until it is fulfilled, the last change of a confirmed order is its confirmation.
+        Instant end = window == null ? Instant.MAX : it.progress().updatedAt().plus(window);
+        return now.isBefore(end)
+                ? cancelConfirmed(it, now)
+                : Decision.reject("order %s could be cancelled until %s; ask the shop's support to cancel it"
+                        .formatted(it.id(), end));
+    }
+
+    private static Decision<Order, Void> cancelConfirmed(Confirmed it, Instant now) {
+        var order = it.purchase();
+        return order.isFree()
+                ? say(
+                        new Cancelled(order, it.progress().next(now), BY_CUSTOMER, NOTHING),
+                        new FreeOrderCancelled(order.id(), order.userId(), order.total(), BY_CUSTOMER))
+                : cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
     }
 
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {

@@ -1,7 +1,9 @@
 package dev.warren.orders.saga;
 
 import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
+import dev.warren.events.PaymentMethod;
 import dev.warren.events.UserId;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.AnswerAboutMoney;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param placed all of it, as the others hear it: what cannot be said is not accepted
  * @param idempotencyKey under which the user may send the same order again, or null
  */
-public record Purchase(OrderPlaced placed, @Nullable String idempotencyKey) {
+public record Purchase(Placement placed, @Nullable String idempotencyKey) {
 
     public OrderId id() {
         return placed.orderId();
@@ -32,7 +34,16 @@ public record Purchase(OrderPlaced placed, @Nullable String idempotencyKey) {
 
     /** The token of a card. */
     public String paymentMethod() {
-        return placed.paymentMethod().token();
+        return method().token();
+    }
+
+    /** A free order has the placeholder {@code none}. */
+    public PaymentMethod method() {
+        return placed instanceof OrderPlaced it ? it.paymentMethod() : PaymentMethod.card("none");
+    }
+
+    boolean isFree() {
+        return total().isZero();
     }
 
     /** What an answer repeats of this purchase and gets wrong, in words: then it is no answer to it. */

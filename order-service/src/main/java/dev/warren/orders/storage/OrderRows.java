@@ -13,7 +13,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
@@ -54,7 +56,10 @@ final class OrderRows {
                             it -> it.total().getCurrencyUnit().getCode()),
                     ofPurchase("payment_method", "text", Purchase::paymentMethod),
                     ofPurchase("delivery_country", "text", it -> it.placed().deliveryCountry()),
-                    ofPurchase("placed", "text", it -> Whole.write(it.placed())),
+                    ofPurchase(
+                            "placed",
+                            "text",
+                            it -> it.placed() instanceof OrderPlaced placed ? Whole.write(placed) : null),
                     ofPurchase("idempotency_key", "text", Purchase::idempotencyKey),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
@@ -73,6 +78,10 @@ final class OrderRows {
                             "delay_sequence",
                             "bigint",
                             it -> delay(it).map(Order.Delay::sequence).orElse(null)),
+                    column(
+                            "fulfilled_at",
+                            "timestamptz",
+                            it -> it instanceof Confirmed confirmed ? confirmed.fulfilledAt() : null),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
 
@@ -87,21 +96,11 @@ final class OrderRows {
     }
 
     static Order read(Row row) throws SQLException {
-        String whole = row.text("placed");
-        var placed = whole != null
-                ? Whole.read(whole)
-                : new OrderPlaced(
-                        new OrderId(row.id("id")),
-                        new UserId(row.id("user_id")),
-                        Items.read(row.text("items")),
-                        Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor")),
-                        PaymentMethod.card(row.text("payment_method")),
-                        row.text("delivery_country"));
-        var purchase = new Purchase(placed, row.text("idempotency_key"));
+        var purchase = new Purchase(placement(row), row.text("idempotency_key"));
         var progress = new Progress(row.number("sequence"), row.time("placed_at"), row.time("updated_at"));
         var status = OrderStatus.valueOf(row.text("status"));
         return switch (status) {
-            case CONFIRMED -> new Confirmed(purchase, progress);
+            case CONFIRMED -> new Confirmed(purchase, progress, row.time("fulfilled_at"));
             case CANCELLED ->
                 new Cancelled(
                         purchase,
@@ -118,6 +117,21 @@ final class OrderRows {
                                 : new Order.Delay(row.text("delayed_by"), row.number("delay_sequence")));
             default -> status.open(purchase, progress, row.time("deadline"));
         };
+    }
+
+    private static Placement placement(Row row) throws SQLException {
+        String whole = row.text("placed");
+        if (whole != null) {
+            return Whole.read(whole);
+        }
+        var id = new OrderId(row.id("id"));
+        var user = new UserId(row.id("user_id"));
+        List<OrderItem> items = Items.read(row.text("items"));
+        Money total = Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor"));
+        String country = row.text("delivery_country");
+        return total.isZero()
+                ? new FreeOrderConfirmed(id, user, items, total, country)
+                : new OrderPlaced(id, user, items, total, PaymentMethod.card(row.text("payment_method")), country);
     }
 
     /** An order that says more than the columns hold, as the event says it: an optional field needs no column. */

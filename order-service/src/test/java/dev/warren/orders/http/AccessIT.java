@@ -25,7 +25,9 @@ import java.net.http.WebSocket.Listener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +50,13 @@ class AccessIT {
     private static final String BOB = UUID.randomUUID().toString();
 
     @AutoClose
-    private final RunningOrderService service = RunningOrderService.start(RunningService.SECURED);
+    private final RunningOrderService service = RunningOrderService.start(settings());
+
+    private static Map<String, Object> settings() {
+        var settings = new HashMap<String, Object>(RunningService.SECURED);
+        settings.put("orders.cancellation-window", "0s");
+        return settings;
+    }
 
     @Test
     void everybody_may_do_what_the_matrix_says_and_nothing_else() throws Exception {
@@ -88,6 +96,7 @@ class AccessIT {
                                     .andSupport()
                                     .owners("POST /orders/{id}/cancel", 202, "")
                                     .andSupport()
+                                    .operators("POST /orders/{id}/fulfill", "")
                                     .operators("POST /orders/{id}/resend", "")
                                     .andSupport()
                                     .stream("GET /events")
@@ -99,6 +108,29 @@ class AccessIT {
                                     .operators("DELETE /registry/{name}/{id}", "")
                                     .violations(service.routes()))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void a_free_order_needs_only_a_known_user_and_after_the_window_only_staff_can_cancel_it() throws Exception {
+        String[] ada = {"Authorization", "Bearer " + TestTokens.customer(ADA)};
+        String[] operator = {"Authorization", "Bearer " + TestTokens.operator()};
+        String free = "{\"userId\":\"%s\",\"items\":[" + Bodies.item("SAMPLE", "3", "0", "USD") + "]}";
+        try (var users = service.somebodyAnswers(AccessIT::lookedUp)) {
+            service.post("/orders", free.formatted(UUID.randomUUID()), operator).problem(400, "INVALID_VALUE");
+            var placed = service.post("/orders", free.formatted(ADA), ada);
+            assertThat(placed.json(202).get("status").asText()).isEqualTo("CONFIRMED");
+            String order = "/orders/" + placed.id();
+
+            service.post(order + "/cancel", "", ada).problem(409, "CONFLICT");
+            assertThat(service.post(order + "/fulfill", "", operator).json(202).hasNonNull("fulfilledAt"))
+                    .isTrue();
+            assertThat(service.post(order + "/cancel", "", ada).text()).contains("is fulfilled");
+            assertThat(service.post(order + "/cancel", "", operator)
+                            .json(202)
+                            .get("status")
+                            .asText())
+                    .isEqualTo("CANCELLED");
         }
     }
 

@@ -72,7 +72,6 @@ class BadOrdersIT {
             /items/0/unitPrice/currency |            | MISSING_FIELD | items[0].unitPrice.currency |            | must be present
             /items/0/unitPrice/currency | "EUX"      | INVALID_VALUE | items[0].unitPrice.currency | "EUX"      | EUX
             /items/1/unitPrice/currency | "USD"      | INVALID_VALUE | items[1].unitPrice.currency | "USD"      | must be EUR as in items[0]
-            /items                      | [{"sku":"TEA","quantity":1,"unitPrice":{"amount":"0","currency":"EUR"}}] | INVALID_VALUE | total                       | "0.00"     | EUR 0.00
             /items                      | [{"sku":"TEA","quantity":10000,"unitPrice":{"amount":"999999999999999.99","currency":"EUR"}}] | INVALID_VALUE | total                       | "9999999999999999900.00" | too large
             /paymentMethod              | "VI-A"     | INVALID_VALUE | paymentMethod               | "VI-A"     | must be 1 to 64 of A-Z, a-z, 0-9 and _ but was "VI-A"
             /deliveryCountry            | "de"       | INVALID_VALUE | deliveryCountry             | "de"       | must be the ISO 3166-1 alpha-2 code "DE" but was "de"

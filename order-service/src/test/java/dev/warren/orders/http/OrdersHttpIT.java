@@ -42,7 +42,7 @@ class OrdersHttpIT {
                 {"sku":"TEAPOT","quantity":1,"unitPrice":{"amount":"26.90","currency":"EUR"},"taxRate":"0"}],\
                 "total":{"amount":"64.40","currency":"EUR"},"paymentMethod":"pm_card_visa","deliveryCountry":"ZZ",\
                 "status":"PLACED","reason":null,"settled":false,"waitingFor":"credit","deadline":"%s",\
-                "placedAt":"%s","updatedAt":"%4$s"}""".formatted(accepted.id(), Bodies.USER, deadline, placedAt));
+                "placedAt":"%s","updatedAt":"%4$s","fulfilledAt":null}""".formatted(accepted.id(), Bodies.USER, deadline, placedAt));
 
         assertThat(service.hearOf(accepted.id()).getProperties().getType()).isEqualTo("order.placed.v2");
         assertThat(service.get("/orders/" + accepted.id()).json()).isEqualTo(order);

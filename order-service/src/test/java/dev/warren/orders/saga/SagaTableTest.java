@@ -4,6 +4,8 @@ import static dev.warren.orders.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.CreditRefusal;
+import dev.warren.events.OrderEvent;
+import dev.warren.events.OrderItem;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
@@ -25,6 +27,7 @@ import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.joda.money.Money;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,6 +123,24 @@ class SagaTableTest {
             payment timed out    | captured       | ignore
             payment timed out    | declined       | CANCELLED PAYMENT_TIMEOUT awaits RELEASE
             payment timed out    | refunded       | CANCELLED PAYMENT_TIMEOUT awaits RELEASE
+            none                 | own cancel     | ignore
+            none                 | fulfill        | ignore
+            none                 | place free     | CONFIRMED, says FreeOrderConfirmed 1
+            placed               | no window      | CANCELLED BY_CUSTOMER awaits RELEASE, says OrderCancelled 2
+            placed               | fulfill        | dead-letter
+            credit reserved      | no window      | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 3
+            credit reserved      | fulfill        | dead-letter
+            confirmed            | own cancel     | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 4
+            confirmed            | within window  | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 4
+            confirmed            | window ends    | dead-letter
+            confirmed            | fulfill        | CONFIRMED, says OrderFulfilled 4
+            fulfilled            | fulfill        | ignore
+            fulfilled            | own cancel     | dead-letter
+            fulfilled            | cancel         | CANCELLED BY_CUSTOMER awaits RELEASE_AND_REFUND, says OrderCancelled 5
+            free                 | own cancel     | CANCELLED BY_CUSTOMER awaits NOTHING, says FreeOrderCancelled 2
+            free                 | fulfill        | CONFIRMED, says OrderFulfilled 2
+            refused              | no window      | ignore
+            refused              | fulfill        | dead-letter
             not refunded yet     | place          | ignore
             not refunded yet     | cancel         | ignore
             not refunded yet     | resend         | CANCELLED BY_CUSTOMER awaits REFUND, says OrderCancelled 5 and PaymentRequested 6
@@ -147,6 +168,8 @@ class SagaTableTest {
             case "placed" -> Fixtures.anOrderAwaitingCredit();
             case "credit reserved" -> Fixtures.anOrderAwaitingPayment();
             case "confirmed" -> Fixtures.aConfirmedOrder();
+            case "fulfilled" -> new Order.Confirmed(Fixtures.aPurchase(), Fixtures.after(4), LATER);
+            case "free" -> new Order.Confirmed(aFreePurchase(), Fixtures.after(1));
             case "refused" -> Fixtures.aRefusedOrder();
             case "credit timed out" -> Fixtures.anOrderWithoutAnAnswerAboutCredit();
             case "payment declined" -> Fixtures.aDeclinedOrder();
@@ -156,10 +179,23 @@ class SagaTableTest {
         };
     }
 
+    private static Purchase aFreePurchase() {
+        Money zero = Money.parse("JPY 0");
+        var items = List.of(new OrderItem("SAMPLE", 2, zero));
+        return new Purchase(new OrderEvent.FreeOrderConfirmed(ORDER, Fixtures.USER, items, zero, "JP"), null);
+    }
+
     private static OrderInput input(String name) {
         return switch (name) {
             case "place" -> new PlaceOrder(Fixtures.aPurchase());
             case "cancel" -> new CancelOrder(ORDER);
+            case "place free" -> new PlaceOrder(aFreePurchase());
+            case "own cancel" -> new OrderInput.CancelOwnOrder(ORDER, null);
+            case "no window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ZERO);
+            // The order was confirmed one minute before LATER.
+            case "within window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofSeconds(61));
+            case "window ends" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofSeconds(60));
+            case "fulfill" -> new OrderInput.FulfillOrder(ORDER);
             case "resend" -> new ResendRequest(ORDER);
             case "deadline", "early deadline" -> new DeadlinePassed(ORDER);
             case "reserved" -> new CreditReserved(ORDER, Fixtures.USER, Fixtures.TOTAL);

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.Catalogue;
-import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
@@ -67,6 +67,7 @@ class OrderStatesIT {
     static Stream<Order> everyState() {
         return Stream.of(
                 anOrderAwaitingCredit(),
+                new Confirmed(aPurchase(), Fixtures.after(4), Fixtures.START),
                 anOrderAwaitingCredit(aPurchase(ORDER, "a-key")),
                 anOrderAwaitingCredit(
                         aPurchase(ORDER, USER, List.of(new OrderItem("茶\"\\,{}", 1, Money.parse("JPY 1"))), null)),
@@ -103,7 +104,7 @@ class OrderStatesIT {
     @Test
     void an_order_that_says_more_than_the_columns_hold_is_loaded_as_it_was_said() throws SQLException {
         insert(anOrderAwaitingCredit());
-        OrderPlaced said = aPurchase(ORDER, USER, List.of(new OrderItem("TEA", 1, Fixtures.TOTAL)), null)
+        Placement said = aPurchase(ORDER, USER, List.of(new OrderItem("TEA", 1, Fixtures.TOTAL)), null)
                 .placed();
         Sql.update(connection, "update orders set placed = ?", new String(Catalogue.write(said), UTF_8));
 

@@ -1,0 +1,1 @@
+alter table notifications validate constraint notifications_total_minor_check;

@@ -1,0 +1,83 @@
+package dev.warren.orders.http;
+
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.messaging.Settings;
+import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.exceptions.ConfigurationException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What customers may do with their orders, under {@code orders}.
+ *
+ * @param cancellationWindow how long after its confirmation a customer may cancel an order, 0 s to 3650 d; if unset,
+ *     until the order is fulfilled
+ * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows
+ *     the paths below it, and any query
+ */
+@Context
+@ConfigurationProperties("orders")
+record CheckoutRules(
+        @Nullable Duration cancellationWindow, @Nullable List<String> returnUrls) {
+
+    /** Browsers resolve these segments, also if they are encoded, and so would leave the allowed path. */
+    private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
+
+    CheckoutRules {
+        if (cancellationWindow != null) {
+            Settings.between("orders.cancellation-window", cancellationWindow, Duration.ZERO, Duration.ofDays(3650));
+        }
+        for (String url : Objects.requireNonNullElse(returnUrls, List.<String>of())) {
+            if (parse(url)
+                    .filter(it -> it.getQuery() == null && it.getFragment() == null)
+                    .isEmpty()) {
+                throw new ConfigurationException(
+                        "orders.return-urls must contain absolute URLs without a query, such as"
+                                + " https://shop.example/checkout, but contained " + url);
+            }
+        }
+    }
+
+    /** @throws ProblemException 400 if the URL is present and not allowed */
+    void requireAllowed(@Nullable String returnUrl) {
+        if (returnUrl != null && parse(returnUrl).filter(this::allows).isEmpty()) {
+            throw ProblemException.invalid(
+                    "returnUrl",
+                    null,
+                    "must be a URL of at most 2000 ASCII characters at or below one in the setting orders.return-urls;"
+                            + " omit it to use the shop's default");
+        }
+    }
+
+    private boolean allows(URI url) {
+        return returnUrls != null && returnUrls.stream().map(URI::create).anyMatch(allowed -> covers(allowed, url));
+    }
+
+    private static boolean covers(URI allowed, URI url) {
+        String folder = allowed.getRawPath().replaceFirst("/$", "") + "/";
+        return allowed.getScheme().equalsIgnoreCase(url.getScheme())
+                && allowed.getHost().equalsIgnoreCase(url.getHost())
+                && allowed.getPort() == url.getPort()
+                && (url.getRawPath() + "/").startsWith(folder);
+    }
+
+    private static Optional<URI> parse(String text) {
+        try {
+            return Optional.of(new URI(text))
+                    .filter(it -> text.matches("[!-~]{1,2000}")
+                            && it.getScheme() != null
+                            && it.getHost() != null
+                            && it.getUserInfo() == null
+                            && !DOT_SEGMENT.matcher(it.getPath()).find());
+        } catch (URISyntaxException malformed) {
+            return Optional.empty();
+        }
+    }
+}
