@@ -17,6 +17,7 @@ import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
 import dev.warren.payments.provider.simulated.SimulatedProvider;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -43,10 +44,8 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
                 case Capture it ->
                     new CaptureAnswered(it.orderId(), it.charge().attempt(), provider.capture(it.charge()));
                 case Cancel it -> new CaptureAnswered(it.orderId(), it.attempt(), provider.cancel(it.reference()));
-                case GiveBack it ->
-                    new RefundAnswered(
-                            it.orderId(), Returns.of(provider.refund(it.key(), it.captureReference(), it.amount())));
-                case Look it -> new RefundAnswered(it.orderId(), provider.look(it.captureReference()));
+                case GiveBack it -> new RefundAnswered(it.orderId(), giveBack(it));
+                case Look it -> new RefundAnswered(it.orderId(), look(it.captureReference()));
             };
         } catch (OutcomeUnknownException e) {
             boolean isCapture = call instanceof Capture || call instanceof Cancel;
@@ -57,6 +56,17 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
                     e.getMessage());
             return isCapture ? new CaptureUnknown(call.orderId()) : new RefundUnknown(call.orderId());
         }
+    }
+
+    /** A withdrawn refund is reported together with its cause, from which the next refund is calculated. */
+    private Returns giveBack(GiveBack call) {
+        var refund = Returns.of(provider.refund(call.key(), call.captureReference(), call.amount()));
+        return refund.has(RefundStatus.WITHDRAWN) ? refund.with(look(call.captureReference())) : refund;
+    }
+
+    private Returns look(String captureReference) {
+        Instant begun = clock.instant();
+        return provider.look(captureReference).readAt(begun);
     }
 
     @Override

@@ -121,7 +121,8 @@ public final class Fixtures {
 
     public static PaymentInput dispute(PaymentStep.Outcome outcome) {
         return new RefundAnswered(
-                ORDER, new Returns(List.of(), List.of(new Dispute("dispute-reference", TOTAL, LATER, outcome))));
+                ORDER,
+                new Returns(List.of(), List.of(new Dispute("dispute-reference", TOTAL, LATER, outcome, null, null))));
     }
 
     public static Payment after(Payment state, PaymentInput... inputs) {

@@ -2,6 +2,7 @@ package dev.warren.payments;
 
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund;
@@ -82,7 +83,7 @@ public final class ForgetfulProvider implements PaymentProvider {
     }
 
     @Override
-    public Optional<String> authentication(String reference) {
+    public Optional<NextAction> authentication(String reference) {
         return Optional.empty();
     }
 

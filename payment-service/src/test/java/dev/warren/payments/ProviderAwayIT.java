@@ -8,6 +8,7 @@ import dev.warren.local.RunningService;
 import dev.warren.messaging.Messaging;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund;
@@ -71,7 +72,7 @@ class ProviderAwayIT {
         }
 
         @Override
-        public Optional<String> authentication(String reference) {
+        public Optional<NextAction> authentication(String reference) {
             return provider.authentication(reference);
         }
 

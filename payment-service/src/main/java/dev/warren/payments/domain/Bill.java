@@ -5,24 +5,43 @@ import dev.warren.events.PaymentId;
 import dev.warren.events.UserId;
 import dev.warren.payments.domain.PaymentInput.OrderNews;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
+import dev.warren.payments.provider.Refund;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** What is to be paid, by whom and how: fixed from the request on. */
 public record Bill(
-        PaymentId paymentId, OrderId orderId, UserId userId, Money amount, String method, Instant requestedAt) {
+        PaymentId paymentId,
+        OrderId orderId,
+        UserId userId,
+        Money amount,
+        String method,
+        Instant requestedAt,
+        @Nullable String returnUrl) {
 
     public static Bill of(PaymentRequested order, Instant now) {
         return new Bill(
-                paymentId(order.orderId(), now), order.orderId(), order.userId(), order.amount(), order.method(), now);
+                paymentId(order.orderId(), now),
+                order.orderId(),
+                order.userId(),
+                order.amount(),
+                order.method(),
+                now,
+                order.returnUrl());
     }
 
     /** Of the first refund that a cancellation asks for; the keys of all others begin so. */
     public String refundKey() {
         return "refund-" + orderId;
+    }
+
+    /** Whether a cancellation asked for the refund, as opposed to an operator or a user of the provider's dashboard. */
+    boolean isOfCancellation(Refund refund) {
+        return refund.key().matches(refundKey() + "(-[0-9]+)?");
     }
 
     /** What is said of the order later on and was otherwise when the payment was requested, in words. */

@@ -8,6 +8,7 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Declined;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
+import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.ProviderTerms;
 import java.time.Instant;
@@ -28,25 +29,27 @@ record Captures(ProviderTerms terms) {
                         now);
     }
 
-    Decision<Payment, ProviderCall> waiting(Capturing it, int attempt, Stage stage, Instant now) {
+    Decision<Payment, ProviderCall> waiting(Capturing it, int attempt, Waiting answer, Instant now) {
+        Stage stage = answer.stage();
         if (attempt != it.attempt().number() || stage.compareTo(it.attempt().stage()) <= 0) {
             return attempt == it.attempt().number() ? rest(it, now) : Decision.ignore();
         }
         var action = stage.action();
         if (action != null && it.isCancelled() || stage == Stage.ANOTHER_METHOD && attempt >= Attempt.MOST) {
-            return call(enter(it, stage, now, it.sequence(), now), now);
+            return call(enter(it, answer, now, it.sequence(), now), now);
         }
         Bill bill = it.bill();
-        Instant until = now.plus(action == null ? terms.bankWait() : terms.customerWait());
+        Instant until =
+                now.plus(action == null || stage == Stage.INSTRUCTIONS ? terms.bankWait() : terms.customerWait());
         PaymentStep step = action == null
                 ? new PaymentStep.PaymentSettling(bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), until)
                 : new PaymentStep.ActionRequired(
                         bill.paymentId(), bill.orderId(), bill.userId(), bill.amount(), action, until);
-        return rest(enter(it, stage, until, it.sequence() + 1, now), now).publish(step, it.sequence() + 1, now);
+        return rest(enter(it, answer, until, it.sequence() + 1, now), now).publish(step, it.sequence() + 1, now);
     }
 
-    private Capturing enter(Capturing it, Stage stage, Instant until, long sequence, Instant now) {
-        var attempt = new Attempt(it.attempt().number(), it.attempt().method(), stage, until);
+    private Capturing enter(Capturing it, Waiting answer, Instant until, long sequence, Instant now) {
+        var attempt = new Attempt(it.attempt().number(), it.attempt().method(), answer.stage(), until, answer.reason());
         return new Capturing(it.bill(), it.reference(), attempt, it.isCancelled(), sequence, Asking.first(now, terms));
     }
 
@@ -60,7 +63,17 @@ record Captures(ProviderTerms terms) {
         return Decision.become(it.asking(until != null && now.isBefore(until) ? next.by(until) : next));
     }
 
-    static boolean takesAnother(Capturing it, Instant now) {
+    /** During an authentication, the same method again is a repeated request and not a new attempt. */
+    static boolean takesAnother(Capturing it, String method, Instant now) {
+        Attempt attempt = it.attempt();
+        return needsAnother(it, now)
+                || attempt.stage().action() != null
+                        && !isOver(it, now)
+                        && attempt.number() < Attempt.MOST
+                        && !method.equals(attempt.method());
+    }
+
+    private static boolean needsAnother(Capturing it, Instant now) {
         return it.attempt().stage() == Stage.ANOTHER_METHOD && !isOver(it, now);
     }
 
@@ -69,7 +82,7 @@ record Captures(ProviderTerms terms) {
     }
 
     Decision<Payment, ProviderCall> tryAnother(Capturing it, String method, Instant now) {
-        var next = new Attempt(it.attempt().number() + 1, method, Stage.PROVIDER, null);
+        var next = new Attempt(it.attempt().number() + 1, method, Stage.PROVIDER, null, null);
         return askAnew(new Capturing(it.bill(), it.reference(), next, false, it.sequence(), it.asking()), now);
     }
 
@@ -113,7 +126,7 @@ record Captures(ProviderTerms terms) {
 
     private Decided<Payment, ProviderCall> call(Capturing it, Instant now) {
         Attempt attempt = it.attempt();
-        if (takesAnother(it, now)) {
+        if (needsAnother(it, now)) {
             // The provider has no more to tell of a declined method, which must not be tried twice.
             return rest(it, now);
         }
@@ -123,7 +136,9 @@ record Captures(ProviderTerms terms) {
                 it.bill().amount(),
                 attempt.method(),
                 attempt.number(),
-                it.reference());
+                it.reference(),
+                it.bill().returnUrl(),
+                attempt.stage() != Stage.PROVIDER);
         return Decision.<Payment, ProviderCall>become(it)
                 .perform(
                         it.reference() != null && isOver(it, now)

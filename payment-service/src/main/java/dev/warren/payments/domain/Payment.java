@@ -3,6 +3,7 @@ package dev.warren.payments.domain;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
+import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import org.joda.money.Money;
@@ -105,13 +106,26 @@ public sealed interface Payment {
             return returns.left(bill.amount());
         }
 
+        /**
+         * What the shop keeps of a cancelled order because it cancelled the cancellation's refund at the provider. Only
+         * an operator refunds it.
+         */
+        public Money withheld() {
+            return Money.zero(bill.amount().getCurrencyUnit())
+                    .plus(returns.refunds(Refund.RefundStatus.CANCELLED).stream()
+                            .filter(it -> isCancelled && bill.isOfCancellation(it))
+                            .map(Refund::amount)
+                            .toList());
+        }
+
         public Captured asking(@Nullable Asking next) {
             return new Captured(bill, receipt, returns, isCancelled, sequence, next, since);
         }
 
         public Captured with(Returns news, Instant now) {
             var all = returns.with(news);
-            return all.equals(returns) ? this : new Captured(bill, receipt, all, isCancelled, sequence, asking, now);
+            boolean isSame = all.readAt(null).equals(returns.readAt(null));
+            return new Captured(bill, receipt, all, isCancelled, sequence, asking, isSame ? since : now);
         }
 
         @Override

@@ -24,6 +24,7 @@ import dev.warren.payments.domain.PaymentInput.PaymentRequested;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RefundUnknown;
+import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.domain.PaymentInput.Signalled;
 import dev.warren.payments.domain.PaymentInput.Wish;
@@ -60,7 +61,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         it.orderId(),
                         it.userId(),
                         it.amount(),
-                        Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()));
+                        Objects.requireNonNullElse(it.exactToken(), it.paymentMethod()),
+                        it.returnUrl());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             default ->
                 throw new IllegalArgumentException("payment-service does not consume "
@@ -110,7 +112,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case CaptureAnswered result ->
                         switch (result.answer()) {
                             case Opened opened -> captures.opened(it, opened.reference(), now);
-                            case Waiting waiting -> captures.waiting(it, result.attempt(), waiting.stage(), now);
+                            case Waiting waiting -> captures.waiting(it, result.attempt(), waiting, now);
                             case Taken taken -> refunds.captured(it, taken.reference(), now);
                             case Refused refused -> Captures.declined(it, now);
                         };
@@ -121,10 +123,11 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case Signalled news -> captures.askUnlessAsking(it, now);
                     case RetryAsked again -> ignore();
                     case MethodChosen wish
-                    when Captures.takesAnother(it, now) -> captures.tryAnother(it, wish.method(), now);
+                    when Captures.takesAnother(it, wish.method(), now) -> captures.tryAnother(it, wish.method(), now);
                     case MethodChosen wish ->
                         wish.method().equals(it.attempt().method()) ? ignore() : refused(it, wish);
                     case RefundAsked wish -> refused(it, wish);
+                    case RepaymentRecorded wish -> refused(it, wish);
                 };
             case Declined it ->
                 switch (input) {
@@ -153,6 +156,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case RetryAsked wish -> it.returns().has(RefundStatus.ASKED) ? ignore() : refused(it, wish);
                     case MethodChosen wish -> refused(it, wish);
                     case RefundAsked wish -> refunds.giveBack(it, wish, now);
+                    case RepaymentRecorded wish when Refunds.canBeRepaid(it) -> refunds.repaid(it, now);
+                    case RepaymentRecorded wish -> it.returns().has(RefundStatus.REPAID) ? ignore() : refused(it, wish);
                 };
             case Unresolved it ->
                 switch (input) {
@@ -183,6 +188,9 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                                 .formatted(status);
                     case MethodChosen method ->
                         " cannot change its payment method: it is %s and is not waiting for another method"
+                                .formatted(status);
+                    case RepaymentRecorded repaid ->
+                        " cannot be marked as repaid: it is %s and owes the customer no failed or cancelled refund"
                                 .formatted(status);
                     case RefundAsked refund ->
                         " cannot be refunded: it is %s, and only a captured payment can be refunded".formatted(status);

@@ -21,7 +21,17 @@ public sealed interface PaymentInput {
         Money amount();
     }
 
-    record PaymentRequested(OrderId orderId, UserId userId, Money amount, String method) implements OrderNews {}
+    record PaymentRequested(
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            String method,
+            @Nullable String returnUrl) implements OrderNews {
+
+        public PaymentRequested(OrderId orderId, UserId userId, Money amount, String method) {
+            this(orderId, userId, amount, method, null);
+        }
+    }
 
     record OrderCancelled(OrderId orderId, UserId userId, Money amount) implements OrderNews {}
 
@@ -37,7 +47,10 @@ public sealed interface PaymentInput {
     /** Somebody has looked at the provider's books and wants it asked again. */
     record RetryAsked(OrderId orderId) implements Wish {}
 
-    /** The customer's method was declined, and they have another. */
+    /** An operator records that the customer received the money of a failed refund another way. */
+    record RepaymentRecorded(OrderId orderId) implements Wish {}
+
+    /** The customer has another method, because the last one failed or they did not complete its authentication. */
     record MethodChosen(OrderId orderId, String method) implements Wish {}
 
     /**

@@ -28,7 +28,7 @@ public enum PaymentStatus {
             case Capturing it ->
                 switch (it.attempt().stage()) {
                     case PROVIDER -> CAPTURING;
-                    case AUTHENTICATION, ANOTHER_METHOD -> AWAITING_CUSTOMER;
+                    case AUTHENTICATION, INSTRUCTIONS, ANOTHER_METHOD -> AWAITING_CUSTOMER;
                     case BANK -> SETTLING;
                 };
             case Declined it -> DECLINED;

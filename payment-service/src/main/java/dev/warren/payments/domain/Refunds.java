@@ -9,7 +9,6 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
-import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
@@ -71,7 +70,7 @@ record Refunds(ProviderTerms terms) {
                     + " at the payment provider";
         }
         if (it.returns().has(RefundStatus.FAILED)) {
-            return "an earlier refund has failed; retry the payment first";
+            return "an earlier refund has failed; retry the payment first, or mark it as repaid";
         }
         if (!amount.isSameCurrency(it.left()) || !amount.isPositive() || amount.isGreaterThan(it.left())) {
             return "the refund must be positive, in the payment's currency, and at most the %s not yet refunded"
@@ -89,10 +88,22 @@ record Refunds(ProviderTerms terms) {
                 .map(Refund::amount)
                 .toList());
         Captured next = withoutFailures(it, now);
-        return follow(
-                it,
-                it.isCancelled() ? next : asked(next, nextKey(it), Collections.min(List.of(failed, it.left())), now),
-                now);
+        if (it.isCancelled() && it.withheld().isZero()) {
+            return follow(it, next, now);
+        }
+        return follow(it, asked(next, nextKey(it, "retry-"), Collections.min(List.of(failed, it.left())), now), now);
+    }
+
+    static boolean canBeRepaid(Captured it) {
+        return it.returns().has(RefundStatus.FAILED)
+                || it.withheld().isPositive() && PaymentStatus.of(it) == PaymentStatus.CAPTURED;
+    }
+
+    Decision<Payment, ProviderCall> repaid(Captured it, Instant now) {
+        Captured next = it.returns().has(RefundStatus.FAILED)
+                ? marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPAID, now)
+                : it.with(Returns.of(new Refund(nextKey(it, "repaid-"), it.left(), RefundStatus.REPAID, null)), now);
+        return follow(it, next, now);
     }
 
     Decision<Payment, ProviderCall> learn(Captured it, Returns news, Instant now) {
@@ -103,7 +114,7 @@ record Refunds(ProviderTerms terms) {
                 var failed = known.returns().refunds(RefundStatus.FAILED).stream()
                         .filter(earlier -> earlier.amount().equals(made.amount()))
                         .limit(1);
-                known = replacing(known, failed, now);
+                known = marking(known, failed, RefundStatus.REPLACED, now);
             }
         }
         return follow(it, known, now);
@@ -111,22 +122,22 @@ record Refunds(ProviderTerms terms) {
 
     private Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {
         Captured it = known.left().isPositive() ? known : withoutFailures(known, now);
+        Money owed = it.left().minus(it.withheld());
         if (it.isCancelled()
-                && it.left().isPositive()
+                && owed.isPositive()
                 && !it.returns().has(RefundStatus.FAILED)
                 && !it.returns().hasOpenDispute()) {
             String first = it.bill().refundKey();
-            it = asked(it, it.returns().refund(first).isEmpty() ? first : nextKey(it), it.left(), now);
+            it = asked(it, it.returns().refund(first).isEmpty() ? first : nextKey(it, ""), owed, now);
         }
         var said = new ArrayList<PublishedEvent>();
-        for (PaymentStep step : steps(before, known)) {
+        for (PaymentStep step : RefundEvents.between(before, known)) {
             it = it.published(it.receipt(), it.sequence() + 1);
             said.add(new PublishedEvent(step, it.sequence(), now));
         }
         if (it.isCancelled() && it.receipt().refund() == null && PaymentStatus.of(it) == PaymentStatus.REFUNDED) {
             var answer = new Answer(it.sequence() + 1, now);
-            it = it.published(
-                    new Receipt(it.receipt().capture(), lastReference(it.returns()), answer), answer.sequence());
+            it = it.published(new Receipt(it.receipt().capture(), lastReference(it), answer), answer.sequence());
             said.add(new PublishedEvent(it.event(), it.sequence(), now));
         }
         var next = carryOn(before, it, now);
@@ -146,62 +157,30 @@ record Refunds(ProviderTerms terms) {
         return Decision.become(it.asking(waits ? asking.polling(now, terms) : null));
     }
 
-    /** What has happened between two states, as events. */
-    private static List<PaymentStep> steps(Captured before, Captured after) {
-        Bill bill = after.bill();
-        var steps = new ArrayList<PaymentStep>();
-        for (Refund it : after.returns().refunds()) {
-            boolean isNews = !before.returns().refunds().contains(it);
-            if (isNews && it.status() == RefundStatus.FAILED) {
-                steps.add(new PaymentStep.RefundFailed(bill.paymentId(), bill.orderId(), bill.userId(), it.amount()));
-            } else if (isNews
-                    && it.status() == RefundStatus.SUCCEEDED
-                    && !it.key().equals(bill.refundKey())) {
-                steps.add(new PaymentStep.RefundSucceeded(
-                        bill.paymentId(),
-                        bill.orderId(),
-                        bill.userId(),
-                        it.amount(),
-                        Objects.requireNonNull(it.reference())));
-            }
+    /** A payment that was repaid outside the provider has only the reference of its capture. */
+    private static String lastReference(Captured it) {
+        var refunds = it.returns().refunds(RefundStatus.SUCCEEDED);
+        if (!refunds.isEmpty()) {
+            return Objects.requireNonNull(refunds.getLast().reference());
         }
-        for (Dispute it : after.returns().disputes()) {
-            if (!before.returns().disputes().contains(it)) {
-                steps.add(
-                        it.outcome() == null
-                                ? new PaymentStep.PaymentDisputed(
-                                        bill.paymentId(), bill.orderId(), bill.userId(), it.amount(), it.until())
-                                : new PaymentStep.DisputeClosed(
-                                        bill.paymentId(), bill.orderId(), bill.userId(), it.amount(), it.outcome()));
-            }
-        }
-        return steps;
-    }
-
-    private static String lastReference(Returns all) {
-        var refunds = all.refunds(RefundStatus.SUCCEEDED);
-        return refunds.isEmpty()
-                ? all.disputes().getLast().reference()
-                : Objects.requireNonNull(refunds.getLast().reference());
+        var disputes = it.returns().disputes();
+        return disputes.isEmpty() ? it.receipt().capture() : disputes.getLast().reference();
     }
 
     private static Captured asked(Captured it, String key, Money amount, Instant now) {
         return it.with(Returns.of(new Refund(key, amount, RefundStatus.ASKED, null)), now);
     }
 
-    private static String nextKey(Captured it) {
-        return it.bill().refundKey() + "-" + (it.returns().refunds().size() + 1);
+    private static String nextKey(Captured it, String kind) {
+        return it.bill().refundKey() + "-" + kind + (it.returns().refunds().size() + 1);
     }
 
     private static Captured withoutFailures(Captured it, Instant now) {
-        return replacing(it, it.returns().refunds(RefundStatus.FAILED).stream(), now);
+        return marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPLACED, now);
     }
 
-    private static Captured replacing(Captured it, Stream<Refund> failures, Instant now) {
-        var replaced = failures.map(
-                        failed -> new Refund(failed.key(), failed.amount(), RefundStatus.REPLACED, failed.reference()))
-                .toList();
-        return it.with(new Returns(replaced, List.of()), now);
+    private static Captured marking(Captured it, Stream<Refund> refunds, RefundStatus status, Instant now) {
+        return it.with(new Returns(refunds.map(refund -> refund.with(status)).toList(), List.of()), now);
     }
 
     Decision<Payment, ProviderCall> backOff(Captured it, Instant now) {

@@ -15,11 +15,16 @@ import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
+import dev.warren.payments.ProviderCalls;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
+import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
+import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.domain.ProviderCall;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderChoice;
@@ -39,6 +44,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
+import io.micronaut.security.authentication.Authentication;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -46,9 +52,11 @@ import jakarta.validation.constraints.Pattern;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
@@ -59,8 +67,17 @@ import org.jspecify.annotations.Nullable;
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
 class PaymentController {
+    private static final Set<PaymentStatus> REFUNDABLE = Set.of(
+            PaymentStatus.CAPTURED,
+            PaymentStatus.REFUND_PENDING,
+            PaymentStatus.REFUNDED,
+            PaymentStatus.REFUND_FAILED,
+            PaymentStatus.DISPUTED);
+
     private final PaymentProvider provider;
     private final Provider chosen;
+    private final ProviderCalls calls;
+    private final Clock clock;
 
     private final Payments payments;
     private final Commands<PaymentInput, Payment> commands;
@@ -69,7 +86,10 @@ class PaymentController {
             Payments payments,
             Commands<PaymentInput, Payment> commands,
             PaymentProvider provider,
-            ProviderChoice choice) {
+            ProviderChoice choice,
+            Clock clock) {
+        this.calls = new ProviderCalls(provider, clock);
+        this.clock = clock;
         this.provider = provider;
         this.chosen = choice.provider();
         this.payments = payments;
@@ -81,8 +101,7 @@ class PaymentController {
     @UnlessKnown
     HttpResponse<PaymentSummary> payment(HttpRequest<?> http, String id, Caller caller) throws SQLException {
         PaymentSummary payment = payment(id, caller);
-        boolean isOwner = caller.only().isPresent() || caller.equals(Caller.ANYBODY);
-        if (isOwner && payment.action() == PaymentStep.Action.AUTHENTICATE) {
+        if (maySeeSecrets(http, caller) && payment.action() == PaymentStep.Action.AUTHENTICATE) {
             try {
                 payment = provider.authentication(Objects.requireNonNull(payment.providerReference()))
                         .map(payment::with)
@@ -93,6 +112,30 @@ class PaymentController {
             }
         }
         return Conditional.answer(http, payment.version(), payment);
+    }
+
+    /** The owner may, and so may the shop's backend, which has the operator role. Support may not. */
+    private static boolean maySeeSecrets(HttpRequest<?> http, Caller caller) {
+        return caller.only().isPresent()
+                || caller.equals(Caller.ANYBODY)
+                || http.getUserPrincipal(Authentication.class)
+                        .filter(it -> it.getRoles().contains(Roles.OPERATOR))
+                        .isPresent();
+    }
+
+    /**
+     * Submits a command about refunds after taking over the provider's records, of which a webhook may still be on its
+     * way. If the provider is unavailable, the command is still safe: the provider is read again before each refund.
+     */
+    private CompletionStage<Payment> submitAfterReading(PaymentSummary payment, PaymentInput.Wish command) {
+        String capture = payment.captureReference();
+        if (capture != null
+                && REFUNDABLE.contains(payment.status())
+                && calls.perform(new ProviderCall.Look(command.orderId(), capture, clock.instant()))
+                        instanceof RefundAnswered news) {
+            return commands.submit(news).thenCompose(read -> commands.submit(command));
+        }
+        return commands.submit(command);
     }
 
     private PaymentSummary payment(String id, Caller caller) throws SQLException {
@@ -115,8 +158,22 @@ class PaymentController {
     @ApiResponse(responseCode = "409", description = "The payment is not UNRESOLVED or REFUND_FAILED.")
     CompletionStage<HttpResponse<PaymentSummary>> retryPayment(String id, Caller caller) throws SQLException {
         var payment = payment(id, caller);
-        return commands.submit(new RetryAsked(new OrderId(payment.orderId())))
+        return submitAfterReading(payment, new RetryAsked(new OrderId(payment.orderId())))
                 .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
+    }
+
+    /**
+     * Records that the customer received the money of the failed refunds another way, such as by bank transfer. This
+     * also applies to the refund of a cancelled order that the shop cancelled at the provider. No money moves.
+     */
+    @Post("/{id}/repaid")
+    @Consumes(MediaType.ALL)
+    @Secured(Roles.OPERATOR)
+    @ApiResponse(responseCode = "202", description = "The repayment is recorded.", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "409", description = "The payment owes the customer no failed or cancelled refund.")
+    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(String id, Caller caller) throws SQLException {
+        var payment = payment(id, caller);
+        return accepted(submitAfterReading(payment, new RepaymentRecorded(new OrderId(payment.orderId()))));
     }
 
     /** @param paymentMethod the provider's token for the payment method */
@@ -126,14 +183,18 @@ class PaymentController {
             @Pattern(regexp = "[A-Za-z0-9_]{1,64}", message = "must be 1 to 64 of A-Z, a-z, 0-9 and _")
             String paymentMethod) {}
 
-    /** Tries another payment method after one was declined. A payment allows five attempts in total. */
+    /**
+     * Tries another payment method after one failed, or instead of completing an authentication. A payment allows five
+     * attempts in total.
+     */
     @Put("/{id}/method")
     @Secured({Roles.CUSTOMER, Roles.OPERATOR})
     @ApiResponse(responseCode = "202", description = "The method will be charged.", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "409", description = "The payment is not waiting for another method.")
     CompletionStage<HttpResponse<PaymentSummary>> chooseMethod(String id, @Body @Valid OtherMethod body, Caller caller)
             throws SQLException {
-        return accepted(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod()));
+        return accepted(
+                commands.submit(new MethodChosen(new OrderId(payment(id, caller).orderId()), body.paymentMethod())));
     }
 
     /** @param amount the amount to refund; if omitted, the whole remaining amount */
@@ -159,12 +220,13 @@ class PaymentController {
         });
         String key = IdempotencyKeys.of(http);
         UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
-        return accepted(new RefundAsked(new OrderId(payment(id, caller).orderId()), once, body.amount()));
+        var payment = payment(id, caller);
+        return accepted(
+                submitAfterReading(payment, new RefundAsked(new OrderId(payment.orderId()), once, body.amount())));
     }
 
-    private CompletionStage<HttpResponse<PaymentSummary>> accepted(PaymentInput wish) {
-        return commands.submit(wish)
-                .thenApply(payment -> HttpResponse.accepted().body(PaymentSummary.of(payment)));
+    private static CompletionStage<HttpResponse<PaymentSummary>> accepted(CompletionStage<Payment> result) {
+        return result.thenApply(payment -> HttpResponse.accepted().body(PaymentSummary.of(payment)));
     }
 
     /**

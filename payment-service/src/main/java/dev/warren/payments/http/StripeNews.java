@@ -37,10 +37,12 @@ import org.slf4j.LoggerFactory;
 
 /** Has a payment looked at whenever Stripe has news of it: at once by webhook, and by a sweep in case that is lost. */
 @Hidden
-@Controller("/webhooks/stripe")
+@Controller(StripeNews.PATH)
 @Secured(SecurityRule.IS_ANONYMOUS)
 @Requires(property = "payments.provider", pattern = "(?i)stripe")
 final class StripeNews {
+    static final String PATH = "/webhooks/stripe";
+
     private static final Logger log = LoggerFactory.getLogger(StripeNews.class);
     /** For clocks that differ, events that are listed late, and payments that were busy when their news came. */
     private static final Duration OVERLAP = Duration.ofMinutes(30);

@@ -9,8 +9,17 @@ public sealed interface CaptureAnswer {
     /** No money has moved: ask again with the reference, once that is stored. */
     record Opened(String reference) implements CaptureAnswer {}
 
-    /** Neither taken nor over. */
-    record Waiting(Stage stage) implements CaptureAnswer {}
+    /**
+     * Neither taken nor over.
+     *
+     * @param reason why the attempt's method failed; null if it has not
+     */
+    record Waiting(Stage stage, @Nullable DeclineReason reason) implements CaptureAnswer {
+
+        public Waiting(Stage stage) {
+            this(stage, null);
+        }
+    }
 
     /** @param reference what the provider calls the capture */
     record Taken(String reference) implements CaptureAnswer {}
@@ -22,13 +31,15 @@ public sealed interface CaptureAnswer {
     enum Stage {
         PROVIDER,
         AUTHENTICATION,
+        /** The customer pays a voucher, makes a transfer or verifies a bank account, which takes days. */
+        INSTRUCTIONS,
         BANK,
         ANOTHER_METHOD;
 
         /** What the customer has to do; null if it is not up to them. */
         public PaymentStep.@Nullable Action action() {
             return switch (this) {
-                case AUTHENTICATION -> PaymentStep.Action.AUTHENTICATE;
+                case AUTHENTICATION, INSTRUCTIONS -> PaymentStep.Action.AUTHENTICATE;
                 case ANOTHER_METHOD -> PaymentStep.Action.CHOOSE_ANOTHER_METHOD;
                 case PROVIDER, BANK -> null;
             };

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param method how the user pays, in the provider's words
  * @param attempt which method of this order that is, from 1
  * @param reference what the provider has opened for the order; null before that
+ * @param returnUrl where the customer returns after authenticating; null for the default
+ * @param isSubmitted whether the provider has already answered this attempt, so that only its progress is wanted
  */
 public record Charge(
         OrderId orderId,
@@ -18,7 +20,14 @@ public record Charge(
         Money amount,
         String method,
         int attempt,
-        @Nullable String reference) {
+        @Nullable String reference,
+        @Nullable String returnUrl,
+        boolean isSubmitted) {
+
+    public Charge(
+            OrderId orderId, UserId userId, Money amount, String method, int attempt, @Nullable String reference) {
+        this(orderId, userId, amount, method, attempt, reference, null, false);
+    }
 
     /** The idempotency key until there is a reference: one for each order, whatever becomes of this service's memory. */
     public String key() {

@@ -11,6 +11,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param until the deadline for responding to the dispute at the payment provider
  * @param outcome how the dispute ended; null while it is open
+ * @param status the provider's name for the state of the dispute, such as {@code under_review}; null if it is unknown
+ * @param readAt when the dispute was last read from the provider; null if that is unknown
  */
 @Introspected
-public record Dispute(String reference, Money amount, Instant until, PaymentStep.@Nullable Outcome outcome) {}
+public record Dispute(
+        String reference,
+        Money amount,
+        Instant until,
+        PaymentStep.@Nullable Outcome outcome,
+        @Nullable String status,
+        @Nullable Instant readAt) {
+
+    public Dispute withReadAt(@Nullable Instant time) {
+        return new Dispute(reference, amount, until, outcome, status, time);
+    }
+
+    /** Whether the events about the two would be equal. */
+    public boolean isPublishedAs(Dispute other) {
+        return reference.equals(other.reference)
+                && amount.equals(other.amount)
+                && outcome == other.outcome
+                && (outcome != null || until.equals(other.until));
+    }
+}

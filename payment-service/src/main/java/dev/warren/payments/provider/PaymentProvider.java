@@ -18,10 +18,13 @@ public interface PaymentProvider {
     /** Makes sure that nothing is taken of what was {@link CaptureAnswer.Opened}, unless it is too late for that. */
     CaptureAnswer cancel(String reference);
 
-    /** The URL at which the customer proves who they are, while the provider waits for that. It is a secret of theirs, and never stored. */
-    Optional<String> authentication(String reference);
+    /** How the customer completes the payment, while the provider waits for that. */
+    Optional<NextAction> authentication(String reference);
 
-    /** Gives back so much of a capture, once for each key. */
+    /**
+     * Gives back so much of a capture, once for each key. The result is {@code WITHDRAWN} if {@link #look} shows an
+     * open dispute, or other refunds that leave less than the amount.
+     */
     Refund refund(String key, String captureReference, Money amount);
 
     /** What has become of a capture, also behind our back. Changes nothing. */

@@ -2,6 +2,7 @@ package dev.warren.payments.provider;
 
 import dev.warren.events.PaymentStep;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** The ways by which the money of a capture goes back, oldest first. Immutable. */
 public record Returns(List<Refund> refunds, List<Dispute> disputes) {
@@ -18,9 +20,10 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
     private static final Comparator<Refund> LATER_REFUND =
             Comparator.comparing((Refund it) -> it.reference() != null).thenComparing(Refund::status);
 
-    /** One that was lost can still be won. */
-    private static final Comparator<Dispute> LATER_DISPUTE =
-            Comparator.comparing(Dispute::outcome, Comparator.nullsFirst(Comparator.reverseOrder()));
+    /** Every part of a dispute can change in either direction, so the later reading counts. */
+    private static final Comparator<Dispute> LATER_DISPUTE = Comparator.comparing(
+                    Dispute::readAt, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
+            .thenComparing(Dispute::outcome, Comparator.nullsFirst(Comparator.reverseOrder()));
 
     public static Returns of(Refund refund) {
         return new Returns(List.of(refund), List.of());
@@ -33,8 +36,15 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
                 .forEach(it -> byKey.merge(it.key(), it, BinaryOperator.maxBy(LATER_REFUND)));
         var byReference = new LinkedHashMap<String, Dispute>();
         Stream.concat(disputes.stream(), news.disputes.stream())
-                .forEach(it -> byReference.merge(it.reference(), it, BinaryOperator.maxBy(LATER_DISPUTE)));
+                .forEach(it -> byReference.merge(
+                        it.reference(), it, (known, next) -> LATER_DISPUTE.compare(known, next) > 0 ? known : next));
         return new Returns(List.copyOf(byKey.values()), List.copyOf(byReference.values()));
+    }
+
+    /** The same, as read from the provider at that time. */
+    public Returns readAt(@Nullable Instant time) {
+        return new Returns(
+                refunds, disputes.stream().map(it -> it.withReadAt(time)).toList());
     }
 
     public Optional<Refund> refund(String key) {

@@ -31,13 +31,25 @@ final class Details {
         }
     }
 
-    /** @param returnedMinor the sum of the returns, for whoever checks the books */
-    record OfCaptured(Returns returns, long sequence, long returnedMinor) {
-        static OfCaptured of(Bill bill, Returns returns, long sequence) {
-            return new OfCaptured(
-                    returns,
-                    sequence,
-                    bill.amount().minus(returns.left(bill.amount())).getAmountMinorLong());
+    /**
+     * The two sums are written for the consistency check, which compares them with the provider's ledger.
+     *
+     * @param returnedMinor what the provider has given back
+     * @param keptMinor what rightly stays at the provider after a cancellation, because it was repaid another way or
+     *     the shop cancelled its refund; null for nothing
+     */
+    record OfCaptured(
+            Returns returns,
+            long sequence,
+            long returnedMinor,
+            @Nullable Long keptMinor) {
+        static OfCaptured of(Bill bill, Returns returns, long sequence, long withheldMinor) {
+            long repaid = returns.refunds(RefundStatus.REPAID).stream()
+                    .mapToLong(it -> it.amount().getAmountMinorLong())
+                    .sum();
+            long held = returns.left(bill.amount()).getAmountMinorLong() + repaid;
+            long kept = Math.min(held, repaid + withheldMinor);
+            return new OfCaptured(returns, sequence, bill.amount().getAmountMinorLong() - held, kept > 0 ? kept : null);
         }
 
         static OfCaptured usual(Bill bill, Receipt receipt, PaymentStatus status) {
@@ -52,7 +64,8 @@ final class Details {
                     whole == null
                             ? Returns.NONE
                             : Returns.of(new Refund(bill.refundKey(), bill.amount(), whole, receipt.refund())),
-                    receipt.answer().sequence());
+                    receipt.answer().sequence(),
+                    0);
         }
     }
 

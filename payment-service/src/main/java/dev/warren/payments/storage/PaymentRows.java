@@ -45,6 +45,7 @@ final class PaymentRows {
                             it -> it.amount().getCurrencyUnit().getCode()),
                     ofBill("method", "text", Bill::method),
                     ofBill("requested_at", "timestamptz", Bill::requestedAt),
+                    ofBill("return_url", "text", Bill::returnUrl),
                     column("status", "text", PaymentStatus::of),
                     column("reason", "text", PaymentRows::reason),
                     column("updated_at", "timestamptz", Payment::since),
@@ -123,7 +124,8 @@ final class PaymentRows {
                 new UserId(row.id("user_id")),
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")),
                 row.text("method"),
-                row.time("requested_at"));
+                row.time("requested_at"),
+                row.text("return_url"));
     }
 
     private static Asking asking(Row row) throws SQLException {
@@ -180,7 +182,11 @@ final class PaymentRows {
     private static @Nullable String details(Payment payment) {
         if (known(payment) instanceof Captured it) {
             return Details.write(
-                    Details.OfCaptured.of(it.bill(), it.returns(), it.sequence()),
+                    Details.OfCaptured.of(
+                            it.bill(),
+                            it.returns(),
+                            it.sequence(),
+                            it.withheld().getAmountMinorLong()),
                     Details.OfCaptured.usual(it.bill(), it.receipt(), PaymentStatus.of(payment)));
         }
         return payment instanceof Capturing it

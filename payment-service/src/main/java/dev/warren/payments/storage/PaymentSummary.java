@@ -8,12 +8,15 @@ import dev.warren.payments.domain.Payment.Billed;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.DeclineReason;
 import dev.warren.payments.provider.Dispute;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
 import io.micronaut.core.annotation.Introspected;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.joda.money.Money;
@@ -28,10 +31,14 @@ import org.jspecify.annotations.Nullable;
  *     there is neither
  * @param updatedAt when the status of the payment, or of one of its refunds or disputes, last changed
  * @param action what the customer has to do while the payment is {@code AWAITING_CUSTOMER}; otherwise null
- * @param actionUrl the URL at which the customer authenticates the payment. It is returned only to that customer, and
- *     only when this single payment is requested; otherwise null
+ * @param actionUrl the URL at which the customer authenticates the payment, if the action has one. It is returned only
+ *     to that customer and to operators, and only when this single payment is requested; otherwise null
  * @param until when the wait for the customer or the bank times out; null if the payment is waiting for neither
  * @param captureReference the provider's id for the payment itself, even after a refund; null if there is none
+ * @param declineReason why the last payment method failed, while the payment is {@code AWAITING_CUSTOMER}; otherwise null
+ * @param actionType the provider's name for the authentication, such as {@code use_stripe_sdk}; returned like
+ *     {@code actionUrl}
+ * @param clientSecret the secret with which Stripe.js performs the authentication; returned like {@code actionUrl}
  */
 @Introspected
 public record PaymentSummary(
@@ -49,41 +56,10 @@ public record PaymentSummary(
         @Nullable Instant until,
         List<Refund> refunds,
         List<Dispute> disputes,
-        @Nullable String captureReference) {
-
-    /** One that tells no reference of its capture. */
-    public PaymentSummary(
-            UUID id,
-            UUID orderId,
-            UUID userId,
-            Money amount,
-            PaymentStatus status,
-            @Nullable String reason,
-            @Nullable String providerReference,
-            Instant requestedAt,
-            Instant updatedAt,
-            PaymentStep.@Nullable Action action,
-            @Nullable String actionUrl,
-            @Nullable Instant until,
-            List<Refund> refunds,
-            List<Dispute> disputes) {
-        this(
-                id,
-                orderId,
-                userId,
-                amount,
-                status,
-                reason,
-                providerReference,
-                requestedAt,
-                updatedAt,
-                action,
-                actionUrl,
-                until,
-                refunds,
-                disputes,
-                null);
-    }
+        @Nullable String captureReference,
+        @Nullable DeclineReason declineReason,
+        @Nullable String actionType,
+        @Nullable String clientSecret) {
 
     public static PaymentSummary of(Payment payment) {
         Bill bill = ((Billed) payment).bill();
@@ -105,10 +81,13 @@ public record PaymentSummary(
                 attempt.until(),
                 returns.refunds(),
                 returns.disputes(),
-                PaymentRows.captureReference(payment));
+                PaymentRows.captureReference(payment),
+                attempt.declineReason(),
+                null,
+                null);
     }
 
-    public PaymentSummary with(String url) {
+    public PaymentSummary with(NextAction next) {
         return new PaymentSummary(
                 id,
                 orderId,
@@ -120,15 +99,35 @@ public record PaymentSummary(
                 requestedAt,
                 updatedAt,
                 action,
-                url,
+                next.url(),
                 until,
                 refunds,
                 disputes,
-                captureReference);
+                captureReference,
+                declineReason,
+                next.type(),
+                next.clientSecret());
     }
 
     /** Several refunds can change within a millisecond. */
     public String version() {
-        return status + "-" + UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8));
+        var changing = Arrays.asList(
+                reason,
+                providerReference,
+                updatedAt,
+                action,
+                actionUrl,
+                until,
+                refunds,
+                disputes,
+                declineReason,
+                actionType);
+        return status + "-" + UUID.nameUUIDFromBytes(changing.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Omits the customer's secrets, because frameworks log response objects. */
+    @Override
+    public String toString() {
+        return "PaymentSummary[id=%s, status=%s]".formatted(id, status);
     }
 }

@@ -209,6 +209,29 @@ class PaymentDeciderTest {
     }
 
     @Test
+    void an_authentication_is_abandoned_for_a_different_method_unless_it_is_the_fifth() {
+        var waiting = new CaptureAnswer.Waiting(Stage.AUTHENTICATION);
+        var payment = Fixtures.aPaymentWaitingFor(Stage.AUTHENTICATION);
+        given(payment).when(new MethodChosen(ORDER, "pm_card_visa")).expectIgnored();
+
+        for (int card = 2; card <= 5; card++) {
+            payment = Fixtures.after(
+                    payment, new MethodChosen(ORDER, "pm_" + card), new CaptureAnswered(ORDER, card, waiting));
+        }
+
+        given(payment)
+                .when(new MethodChosen(ORDER, "pm_6"))
+                .expectRejectedContaining("cannot change its payment method");
+    }
+
+    @Test
+    void a_voucher_may_take_as_long_as_a_bank() {
+        var payment = (Payment.Capturing) Fixtures.aPaymentWaitingFor(Stage.INSTRUCTIONS);
+
+        assertThat(payment.attempt().until()).isEqualTo(START.plus(TERMS.bankWait()));
+    }
+
+    @Test
     void it_hears_requests_and_cancellations() {
         var decider = new PaymentDecider(TERMS);
         assertThat(decider.toInput(new OrderEvent.PaymentRequested(ORDER, USER, TOTAL, "pm_card_visa"), 2))

@@ -151,7 +151,8 @@ class PaymentTableTest {
             authenticating          | declined         | DECLINED, says PaymentDeclined 2
             authenticating          | needs method     | AWAITING_CUSTOMER, says ActionRequired 2
             authenticating          | with the bank    | SETTLING, says PaymentSettling 2
-            authenticating          | other method     | impossible
+            authenticating          | other method     | CAPTURING, calls Capture
+            settling                | other method     | impossible
             choosing                | signal           | AWAITING_CUSTOMER
             choosing                | with the bank    | AWAITING_CUSTOMER
             choosing                | other method     | CAPTURING, calls Capture

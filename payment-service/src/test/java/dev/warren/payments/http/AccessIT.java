@@ -48,6 +48,7 @@ class AccessIT {
                         .owners("PUT /payments/{id}/method", 409, "{\"paymentMethod\":\"pm_other\"}")
                         .operators("POST /payments/{id}/refunds", "{}")
                         .operators("POST /payments/{id}/retry", "")
+                        .operators("POST /payments/{id}/repaid", "")
                         .operators("GET /simulated-provider", null)
                         .operators("PUT /simulated-provider", "{}")
                         .violations(service.routes()))

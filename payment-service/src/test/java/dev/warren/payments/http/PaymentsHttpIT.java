@@ -61,7 +61,8 @@ class PaymentsHttpIT {
                 {"items":[{"id":"%s","orderId":"%s","userId":"%s","amount":{"amount":"42.50","currency":"EUR"},\
                 "status":"CAPTURED","reason":null,"providerReference":"%s",\
                 "requestedAt":"%s","updatedAt":"%s",\
-                "action":null,"actionUrl":null,"until":null,"refunds":[],"disputes":[],"captureReference":"%4$s"}],"nextCursor":null}""".formatted(
+                "action":null,"actionUrl":null,"until":null,"refunds":[],"disputes":[],"captureReference":"%4$s",\
+                "declineReason":null,"actionType":null,"clientSecret":null}],"nextCursor":null}""".formatted(
                         payment.get("id").asText(),
                         orders.getFirst(),
                         Fixtures.USER,

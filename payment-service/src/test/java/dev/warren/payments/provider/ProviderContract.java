@@ -61,7 +61,11 @@ public abstract class ProviderContract {
     @ParameterizedTest
     @ValueSource(strings = {"pm_card_declined", "pm_nobody_knows"})
     void a_bad_method_takes_nothing(String method) throws Exception {
-        assertThat(pay(method)).isIn(new CaptureAnswer.Refused(), new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD));
+        assertThat(pay(method))
+                .isIn(
+                        new CaptureAnswer.Refused(),
+                        new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD, DeclineReason.DECLINED),
+                        new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD, DeclineReason.METHOD_UNUSABLE));
         assertThat(held()).isZero();
     }
 

@@ -17,7 +17,9 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
+import dev.warren.payments.provider.DeclineReason;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -60,6 +62,14 @@ class PaymentStatesIT {
                 Fixtures.aDisputedPayment(),
                 Fixtures.after(
                         Fixtures.aRefundedPayment(), Fixtures.refund(RefundStatus.FAILED), new RetryAsked(ORDER)),
+                Fixtures.after(Fixtures.aRefundedPayment(), Fixtures.refund(RefundStatus.CANCELLED)),
+                Fixtures.after(Fixtures.aPaymentThatCouldNotBeRefunded(), new PaymentInput.RepaymentRecorded(ORDER)),
+                Fixtures.after(
+                        null,
+                        new PaymentInput.PaymentRequested(
+                                ORDER, Fixtures.USER, Fixtures.TOTAL, "ctoken_1", "https://shop.example/paid"),
+                        Fixtures.capture(new CaptureAnswer.Opened("pi_1")),
+                        Fixtures.capture(new CaptureAnswer.Waiting(Stage.ANOTHER_METHOD, DeclineReason.EXPIRED_CARD))),
                 Fixtures.aDeclinedPayment(),
                 Fixtures.aPaymentBeingRefunded(),
                 Fixtures.aRefundedPayment(),

@@ -1,22 +1,24 @@
 package dev.warren.local.stripe;
 
 import static dev.warren.local.stripe.StripeObjects.text;
+import static dev.warren.local.stripe.StripeObjects.withMetadata;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Intents, refunds, disputes and their events. How a payment goes depends on its method:
@@ -27,19 +29,18 @@ import org.apiguardian.api.API;
  *   <li>{@code pm_card_pendingRefund} has refunds that wait for the bank, and the first refund of {@code pm_card_refundFail} fails once it has succeeded
  *   <li>{@code pm_card_createDispute} is disputed at once
  *   <li>{@code pm_card_savedElsewhere} is saved for a customer of whom nothing is known
+ *   <li>{@code pm_card_chargeDeclinedInsufficientFunds} and {@code pm_card_chargeDeclinedStolenCard} are declined with those codes
+ *   <li>{@code pm_ideal} redirects the customer, {@code pm_multibanco} shows a voucher, and {@code pm_link} lacks its mandate
+ *   <li>{@code ctoken_NAME_SUFFIX} is a ConfirmationToken for {@code pm_NAME}. It works once and carries a mandate
  * </ul>
  *
  * Whatever waits goes on by {@link #decide}. Thread-safe.
  */
 @API(status = INTERNAL)
 public final class StripeBooks {
-    private static final String DEBIT = "pm_sepa_debit_";
-    private static final Pattern METHOD = Pattern.compile(
-            "pm_sepa_debit(_[0-9a-f_]{36})?|pm_card_(visa|chargeDeclined|threeDSecure2Required|pendingRefund|refundFail|createDispute|savedElsewhere|declined|flaky|lost_reply|slow)");
-    private static final Map<String, Long> LEAST = Map.of("eur", 50L, "usd", 50L, "gbp", 30L, "jpy", 50L);
 
     private final InstantSource clock;
-    private final String site;
+    private final FakeIntents intents;
     private final StripeObjects objects;
 
     /**
@@ -56,13 +57,14 @@ public final class StripeBooks {
      */
     public StripeBooks(InstantSource clock, String site, Consumer<JsonNode> listener) {
         this.clock = clock;
-        this.site = site;
+
         this.objects = new StripeObjects(clock, listener);
+        this.intents = new FakeIntents(objects, site, this::disputeIfDue);
     }
 
     /** The bank account that a user has saved, with its mandate. */
     public static String debit(Object userId) {
-        return DEBIT + userId.toString().replace('-', '_');
+        return FakeMethod.DEBIT + userId.toString().replace('-', '_');
     }
 
     /** @param path what follows {@code /v1/} */
@@ -71,25 +73,16 @@ public final class StripeBooks {
             return objects.list(path.getFirst().replaceFirst("s$", ""), query);
         }
         String id = path.get(1);
-        if (METHOD.matcher(id).matches()) {
-            var method = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("id", id)
-                    .put("object", "payment_method")
-                    .put("type", typeOf(id))
-                    .put("customer", id.contains("saved") || id.startsWith(DEBIT) ? "cus_StandIn" : null);
-            method.putObject("metadata")
-                    .put(
-                            "user_id",
-                            id.startsWith(DEBIT) ? id.substring(DEBIT.length()).replace('_', '-') : null);
-            return Reply.ok(method);
+        FakeMethod method = FakeMethod.find(id);
+        if (method != null) {
+            return Reply.ok(method.toJson());
         }
         return objects.has(id) ? Reply.ok(objects.get(id)) : Reply.invalid("resource_missing");
     }
 
     synchronized Reply write(List<String> path, Map<String, String> form, boolean declines) {
         if (path.equals(List.of("payment_intents"))) {
-            return create(form);
+            return intents.create(form);
         }
         ObjectNode intent = objects.find(path.size() == 1 ? form.get("payment_intent") : path.get(1));
         if (intent == null) {
@@ -98,76 +91,10 @@ public final class StripeBooks {
         if (path.equals(List.of("refunds"))) {
             return refund(intent, form);
         }
-        if (!text(intent, "status")
-                .startsWith(path.getLast().equals("confirm") ? "requires_confirmation" : "requires_")) {
-            return Reply.error(400, "invalid_request_error", "payment_intent_unexpected_state", intent);
-        }
-        return switch (path.getLast()) {
-            case "confirm" -> confirm(intent, form, declines);
-            case "cancel" -> objects.enter(intent.putNull("next_action"), "canceled", "payment_intent.canceled");
-            default -> choose(intent, form, "payment_intent.updated");
-        };
+        return intents.change(intent, path.getLast(), form, declines);
     }
 
-    private Reply create(Map<String, String> form) {
-        long amount = Long.parseLong(form.getOrDefault("amount", "0"));
-        if (amount < LEAST.getOrDefault(form.getOrDefault("currency", ""), 1L)) {
-            return Reply.invalid("amount_too_small");
-        }
-        var intent = objects.made("pi", "payment_intent").put("amount", amount).put("currency", form.get("currency"));
-        return choose(
-                intent.put("client_secret", text(intent, "id") + "_secret_StandIn"), form, "payment_intent.created");
-    }
-
-    private Reply choose(ObjectNode intent, Map<String, String> form, String event) {
-        String method = form.getOrDefault("payment_method", "");
-        if (!METHOD.matcher(method).matches()) {
-            return Reply.invalid("resource_missing");
-        }
-        if (method.startsWith(DEBIT) && !form.containsKey("customer")) {
-            return Reply.invalid("parameter_missing");
-        }
-        if (!typeOf(method).equals(form.get("payment_method_types[0]"))) {
-            return Reply.invalid("payment_intent_incompatible_payment_method");
-        }
-        return objects.enter(withMetadata(intent, form).put("payment_method", method), "requires_confirmation", event);
-    }
-
-    private Reply confirm(ObjectNode intent, Map<String, String> form, boolean declines) {
-        switch (declines ? "pm_card_declined" : text(intent, "payment_method")) {
-            case "pm_card_chargeDeclined", "pm_card_declined" -> {
-                pay(intent, false);
-                return Reply.error(402, "card_error", "card_declined", intent);
-            }
-            case "pm_card_threeDSecure2Required" -> {
-                intent.putObject("next_action")
-                        .put("type", "redirect_to_url")
-                        .putObject("redirect_to_url")
-                        .put("return_url", form.get("return_url"))
-                        .put(
-                                "url",
-                                "%s/?id=%s&payment_intent_client_secret=%s"
-                                        .formatted(site, text(intent, "id"), text(intent, "client_secret")));
-                return objects.enter(intent, "requires_action", "payment_intent.requires_action");
-            }
-            case "pm_sepa_debit" -> {
-                return Reply.invalid("payment_intent_mandate_invalid");
-            }
-            default -> {
-                return text(intent, "payment_method").startsWith(DEBIT)
-                        ? objects.enter(intent, "processing", "payment_intent.processing")
-                        : pay(intent, true);
-            }
-        }
-    }
-
-    private Reply pay(ObjectNode intent, boolean succeeds) {
-        intent.putNull("next_action");
-        if (!succeeds) {
-            return objects.enter(
-                    intent.putNull("payment_method"), "requires_payment_method", "payment_intent.payment_failed");
-        }
-        Reply paid = objects.enter(intent, "succeeded", "payment_intent.succeeded");
+    private void disputeIfDue(ObjectNode intent) {
         if (text(intent, "payment_method").endsWith("createDispute")) {
             var dispute = about(
                     intent, objects.made("du", "dispute"), intent.path("amount").asLong());
@@ -175,7 +102,6 @@ public final class StripeBooks {
                     .put("due_by", clock.instant().plus(Duration.ofDays(9)).getEpochSecond());
             objects.enter(dispute, "needs_response", "charge.dispute.created");
         }
-        return paid;
     }
 
     private Reply refund(ObjectNode intent, Map<String, String> form) {
@@ -201,6 +127,48 @@ public final class StripeBooks {
         return pending;
     }
 
+    /**
+     * Refunds part of a payment as a user of the Dashboard would.
+     *
+     * @return the ID of the refund; empty if Stripe would refuse it
+     */
+    public synchronized Optional<String> refundInDashboard(String intent, long amount) {
+        return refund(objects.get(intent), Map.of("amount", Long.toString(amount)))
+                                .status()
+                        == 200
+                ? objects.of("refund", objects.get(intent))
+                        .map(it -> text(it, "id"))
+                        .reduce((earlier, later) -> later)
+                : Optional.empty();
+    }
+
+    /** Cancels a refund as a user of the Dashboard would, unless it has failed. */
+    public synchronized void cancelRefund(String id) {
+        ObjectNode refund = objects.get(id);
+        if (text(refund, "status").matches("pending|succeeded")) {
+            objects.enter(
+                    refund.put("doomed", false).put("failure_reason", "merchant_request"),
+                    "canceled",
+                    "refund.updated");
+        }
+    }
+
+    /** Changes an open dispute, as submitted evidence or the bank would. */
+    public synchronized void updateDispute(String id, String status, @Nullable Instant dueBy) {
+        ObjectNode dispute = objects.get(id);
+        dispute.putObject("evidence_details").put("due_by", dueBy == null ? null : dueBy.getEpochSecond());
+        objects.enter(dispute, status, "charge.dispute.updated");
+    }
+
+    /** Where the customer returns from the page of this intent; empty unless it waits for a redirect. */
+    synchronized String returnUrlOf(String intent) {
+        return objects.has(intent)
+                ? objects.get(intent)
+                        .at("/next_action/redirect_to_url/return_url")
+                        .asText("")
+                : "";
+    }
+
     /** The intents, refunds and disputes that wait for a customer or a bank. */
     public synchronized List<JsonNode> undecided() {
         return objects.undecided().stream()
@@ -222,7 +190,7 @@ public final class StripeBooks {
                         arrives ? "succeeded" : "failed",
                         arrives ? "refund.updated" : "refund.failed");
             case "dispute" -> objects.enter(it, succeeds ? "won" : "lost", "charge.dispute.closed");
-            default -> pay(it, succeeds);
+            default -> intents.decide(it, succeeds);
         }
     }
 
@@ -265,20 +233,6 @@ public final class StripeBooks {
         return it.put("payment_intent", text(intent, "id"))
                 .put("amount", amount)
                 .put("currency", text(intent, "currency"));
-    }
-
-    private static ObjectNode withMetadata(ObjectNode it, Map<String, String> form) {
-        var metadata = it.withObjectProperty("metadata");
-        form.forEach((name, value) -> {
-            if (name.startsWith("metadata[")) {
-                metadata.put(name.replaceAll("metadata\\[|]", ""), value);
-            }
-        });
-        return it;
-    }
-
-    private static String typeOf(String method) {
-        return method.startsWith("pm_card") ? "card" : "sepa_debit";
     }
 
     /** Goes on from an event of an earlier run. */

@@ -45,7 +45,9 @@ public final class StripeGate {
         CUT,
         /** The connection is cut, and the key is answered 409 until {@link #catchUp} does it. */
         LATE,
-        DECLINES
+        DECLINES,
+        /** 403, as for a restricted key without the permission. */
+        FORBIDDEN
     }
 
     /** @param reply null while it runs */
@@ -74,6 +76,9 @@ public final class StripeGate {
         }
         if (!("Bearer " + KEY).equals(headers.apply("Authorization"))) {
             return Reply.error(401, "invalid_request_error", "api_key_invalid");
+        }
+        if (luck == Luck.FORBIDDEN) {
+            return Reply.error(403, "invalid_request_error", "more_permissions_required");
         }
         if (luck == Luck.TOO_MANY) {
             return Reply.error(429, "invalid_request_error", "rate_limit");

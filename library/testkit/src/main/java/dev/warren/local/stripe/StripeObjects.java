@@ -95,7 +95,7 @@ final class StripeObjects {
         }
         undecided.remove(text(changed, "id"));
         if (changed.path("doomed").asBoolean()
-                || text(changed, "status").matches("requires_action|processing|pending|needs_response")) {
+                || text(changed, "status").matches("requires_action|processing|pending|needs_response|under_review")) {
             undecided.add(text(changed, "id"));
         }
     }
@@ -115,5 +115,15 @@ final class StripeObjects {
 
     static String text(JsonNode it, String field) {
         return it.path(field).asText();
+    }
+
+    static ObjectNode withMetadata(ObjectNode it, Map<String, String> form) {
+        var metadata = it.withObjectProperty("metadata");
+        form.forEach((name, value) -> {
+            if (name.startsWith("metadata[")) {
+                metadata.put(name.replaceAll("metadata\\[|]", ""), value);
+            }
+        });
+        return it;
     }
 }

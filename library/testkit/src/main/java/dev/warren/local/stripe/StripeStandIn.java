@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +82,7 @@ public final class StripeStandIn implements AutoCloseable {
         http.setExecutor(Thread::startVirtualThread);
         http.createContext("/v1/", this::api);
         http.createContext("/books", it -> send(it, 200, JSON.writeValueAsString(books.lines())));
+        http.createContext("/stripe.js", StripeStandIn::script);
         http.createContext("/", this::page);
         http.start();
     }
@@ -156,8 +158,15 @@ public final class StripeStandIn implements AutoCloseable {
 
     /** It shows only words and numbers of its own. */
     private void page(HttpExchange exchange) throws IOException {
-        StripeGate.fields(form(exchange)).forEach((verdict, id) -> books.decide(id, verdict.equals("succeed")));
         String only = StripeGate.fields(exchange.getRequestURI().getRawQuery()).get("id");
+        String returnUrl = only == null ? "" : books.returnUrlOf(only);
+        Map<String, String> verdicts = StripeGate.fields(form(exchange));
+        verdicts.forEach((verdict, id) -> books.decide(id, verdict.equals("succeed")));
+        if (!verdicts.isEmpty() && !returnUrl.isEmpty() && !returnUrl.equals(uri() + "/")) {
+            exchange.getResponseHeaders().set("Location", returnUrl);
+            send(exchange, 303, "Returning to the shop");
+            return;
+        }
         String rows = books.undecided().stream()
                 .filter(it -> only == null || only.equals(it.path("id").asText()))
                 .map(it ->
@@ -174,6 +183,14 @@ public final class StripeStandIn implements AutoCloseable {
                 "<!doctype html><html lang=en><meta name=viewport content=width=device-width>"
                         + "<title>Fake Stripe</title><h1>Act as the customer or the bank</h1><form method=post>"
                         + (rows.isEmpty() ? "No payments or refunds are pending." : rows) + "</form>");
+    }
+
+    /** A fake of the parts of Stripe.js that a checkout with the Payment Element uses. */
+    private static void script(HttpExchange exchange) throws IOException {
+        try (var script = Objects.requireNonNull(StripeStandIn.class.getResourceAsStream("stripe.js"))) {
+            exchange.getResponseHeaders().set("Content-Type", "text/javascript; charset=utf-8");
+            send(exchange, 200, new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
     }
 
     private static @Nullable String form(HttpExchange exchange) throws IOException {

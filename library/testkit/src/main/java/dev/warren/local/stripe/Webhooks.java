@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apiguardian.api.API;
@@ -31,6 +32,7 @@ public final class Webhooks {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ScheduledExecutorService timer;
+    private final AtomicInteger undelivered = new AtomicInteger();
     private volatile @Nullable URI endpoint;
 
     Webhooks(ScheduledExecutorService timer) {
@@ -42,6 +44,11 @@ public final class Webhooks {
         endpoint = where;
     }
 
+    /** Whether no delivery is running or waiting for its retry. */
+    public boolean isIdle() {
+        return undelivered.get() == 0;
+    }
+
     void send(JsonNode event) {
         if (endpoint != null && !event.path("type").asText().matches("payment_intent\\.(created|updated)")) {
             send(event.toString(), Duration.ZERO);
@@ -51,6 +58,7 @@ public final class Webhooks {
 
     private void send(String event, Duration after) {
         if (!timer.isShutdown() && after.compareTo(LONGEST_PAUSE) < 0) {
+            undelivered.incrementAndGet();
             timer.schedule(
                     () -> deliver(event, after.multipliedBy(2).plusSeconds(5)),
                     after.toMillis(),
@@ -61,6 +69,7 @@ public final class Webhooks {
     private void deliver(String event, Duration pause) {
         URI where = endpoint;
         if (where == null) {
+            undelivered.decrementAndGet();
             return;
         }
         var request = HttpRequest.newBuilder(where)
@@ -73,6 +82,7 @@ public final class Webhooks {
             if (failure != null || answer.statusCode() / 100 != 2) {
                 send(event, pause);
             }
+            undelivered.decrementAndGet();
         });
     }
 

@@ -3,6 +3,7 @@ package dev.warren.payments.provider.simulated;
 import dev.warren.messaging.FailPoint;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderTerms;
@@ -116,7 +117,7 @@ public final class SimulatedProvider implements PaymentProvider {
     }
 
     @Override
-    public Optional<String> authentication(String reference) {
+    public Optional<NextAction> authentication(String reference) {
         return Optional.empty();
     }
 

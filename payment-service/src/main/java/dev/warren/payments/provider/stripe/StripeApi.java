@@ -16,11 +16,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,11 +86,16 @@ public final class StripeApi {
     static boolean isStoredFailure(StripeException e) {
         return status(e) >= 500
                 && e.getStripeError() != null
-                && e.getStripeError()
-                        .getLastResponse()
-                        .headers()
-                        .firstValue("Idempotent-Replayed")
-                        .isPresent();
+                && isReplayed(e.getStripeError().getLastResponse());
+    }
+
+    static boolean isReplayed(StripeResponse response) {
+        return response.headers().firstValue("Idempotent-Replayed").isPresent();
+    }
+
+    /** Stripe's specification allows the metadata of an object to be null. */
+    static @Nullable String metadata(@Nullable Map<String, String> metadata, String key) {
+        return metadata == null ? null : metadata.get(key);
     }
 
     /** Returns if Stripe has understood the request and has not done it. */
@@ -107,7 +114,7 @@ public final class StripeApi {
         }
     }
 
-    private static boolean isRefusal(StripeException e) {
+    static boolean isRefusal(StripeException e) {
         return Set.of(400, 402, 404).contains(status(e))
                 && e.getStripeError() != null
                 && !"idempotency_error".equals(e.getStripeError().getType())

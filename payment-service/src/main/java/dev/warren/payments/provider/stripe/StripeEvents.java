@@ -15,19 +15,21 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Stripe's events, pushed or asked for. Of each only the payment that it names counts, so order and repetition do not. Thread-safe. */
 public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) {
     /** How long Stripe keeps them. */
     public static final Duration KEPT = Duration.ofDays(30);
 
-    private static final Logger log = LoggerFactory.getLogger(StripeEvents.class);
     private static final JsonMapper JSON = new JsonMapper();
     /** What can happen to a payment that waits for nothing, and so does not ask by itself. */
-    private static final List<String> UNAWAITED =
-            List.of("refund.created", "refund.failed", "charge.dispute.created", "charge.dispute.closed");
+    private static final List<String> UNAWAITED = List.of(
+            "refund.created",
+            "refund.updated",
+            "refund.failed",
+            "charge.dispute.created",
+            "charge.dispute.updated",
+            "charge.dispute.closed");
 
     /** @param reference of the payment; empty if the event is about none */
     public record Signal(String reference, boolean isAboutReturns) {
@@ -35,24 +37,6 @@ public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) 
             JsonNode about = event.at("/data/object");
             boolean isIntent = about.path("object").asText().equals("payment_intent");
             return new Signal(about.path(isIntent ? "id" : "payment_intent").asText(""), !isIntent);
-        }
-    }
-
-    /** Refuses the start if Stripe refuses the key. That Stripe is away keeps nobody from starting. */
-    public void requireKey() {
-        try {
-            api.v1().events().list(EventListParams.builder().setLimit(1L).build());
-            api.v1().paymentIntents().list();
-            api.v1().refunds().list();
-            api.v1().disputes().list();
-        } catch (StripeException e) {
-            StripeSettings.require(
-                    !StripeApi.isAboutKey(e),
-                    "key must be a valid Stripe key with the permissions listed in docs/shop/payments.md, but "
-                            + StripeApi.inWords(e));
-            log.warn(
-                    "Could not verify payments.stripe.key at startup; the service starts anyway: {}",
-                    StripeApi.inWords(e));
         }
     }
 
@@ -90,8 +74,7 @@ public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) 
                 // As it came: the library binds the objects of its own API version only.
                 for (JsonNode event :
                         JSON.readTree(page.getLastResponse().body()).path("data")) {
-                    if (!event.path("type").asText().equals("refund.created")
-                            || !event.at("/data/object/metadata").has(StripeReturns.KEY)) {
+                    if (!isExpected(event)) {
                         signals.add(Signal.of(event));
                     }
                 }
@@ -105,5 +88,12 @@ public record StripeEvents(StripeApi api, StripeSettings settings, Clock clock) 
         } catch (JsonProcessingException e) {
             throw new OutcomeUnknownException("Stripe returned an event list that is not valid JSON");
         }
+    }
+
+    /** The usual progress of a refund that this service created, which its payment polls for anyway. */
+    private static boolean isExpected(JsonNode event) {
+        JsonNode about = event.at("/data/object");
+        return about.path("metadata").has(StripeReturns.KEY)
+                && !about.path("status").asText().matches("failed|canceled");
     }
 }

@@ -16,7 +16,7 @@ final class StripeFactory {
     @Singleton
     StripeEvents events(StripeSettings settings, ProviderTerms terms, Clock clock) {
         var events = new StripeEvents(new StripeApi(settings, terms.callTimeout()), settings, clock);
-        events.requireKey();
+        StripePermissions.require(events.api());
         return events;
     }
 

@@ -1,5 +1,8 @@
 package dev.warren.payments.provider.stripe;
 
+import static dev.warren.payments.provider.stripe.StripeIntents.standing;
+
+import com.stripe.exception.CardException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.PaymentMethod;
@@ -13,10 +16,9 @@ import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.CaptureAnswer.Opened;
 import dev.warren.payments.provider.CaptureAnswer.Refused;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
-import dev.warren.payments.provider.CaptureAnswer.Taken;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
-import dev.warren.payments.provider.OutcomeUnknownException;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Returns;
@@ -34,10 +36,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class StripeProvider implements PaymentProvider {
     private static final Logger log = LoggerFactory.getLogger(StripeProvider.class);
-    /** Set together with the method: it tells an attempt that was declined from one that was not made yet. */
+    /** Set together with a PaymentMethod: it tells an attempt that was declined from one that was not made yet. */
     private static final String ATTEMPT = "attempt";
 
-    private static final CaptureAnswer DECLINED = new Waiting(Stage.ANOTHER_METHOD);
+    private static final String CONFIRMATION_TOKEN = "ctoken_";
 
     private final StripeApi api;
     private final PaymentIntentService intents;
@@ -71,24 +73,26 @@ public final class StripeProvider implements PaymentProvider {
                 charge.reference() == null ? open(charge) : confirm(charge, intents.retrieve(charge.reference())));
     }
 
+    /**
+     * The intent has no method yet, so that an unusable first method is handled like any later one. Its payment method
+     * types are those enabled in the Dashboard, which is also what the Payment Element offers.
+     */
     private CaptureAnswer open(Charge charge) throws StripeException {
+        if (Provider.STRIPE.refuses(charge.amount()).isPresent()) {
+            return new Refused();
+        }
+        var intent = PaymentIntentCreateParams.builder()
+                .setAmount(StripeApi.minor(charge.amount()))
+                .setCurrency(charge.amount().getCurrencyUnit().getCode().toLowerCase(Locale.ROOT))
+                .setAutomaticPaymentMethods(PaymentIntentCreateParams.AutomaticPaymentMethods.builder()
+                        .setEnabled(true)
+                        .build())
+                .putMetadata("order_id", charge.orderId().toString())
+                .build();
         try {
-            PaymentMethod method = api.v1().paymentMethods().retrieve(charge.method());
-            if (!mayPay(method, charge)
-                    || Provider.STRIPE.refuses(charge.amount()).isPresent()) {
-                return new Refused();
-            }
-            var intent = PaymentIntentCreateParams.builder()
-                    .setAmount(StripeApi.minor(charge.amount()))
-                    .setCurrency(charge.amount().getCurrencyUnit().getCode().toLowerCase(Locale.ROOT))
-                    .setPaymentMethod(charge.method())
-                    .addPaymentMethodType(method.getType())
-                    .setCustomer(method.getCustomer())
-                    .putMetadata("order_id", charge.orderId().toString())
-                    .putMetadata(ATTEMPT, "1")
-                    .build();
-            // An intent whose id was lost is never confirmed.
-            return new Opened(StripeApi.insist(charge.key(), key -> intents.create(intent, key))
+            // An intent whose id was lost is never confirmed. The key is not charge.key(), which Stripe may have stored
+            // with the parameters of an instance that runs an earlier release.
+            return new Opened(StripeApi.insist("intent-" + charge.orderId(), key -> intents.create(intent, key))
                     .getId());
         } catch (StripeException e) {
             StripeApi.requireRefusal(e, charge.key());
@@ -99,7 +103,7 @@ public final class StripeProvider implements PaymentProvider {
     /** A saved method can be charged again and again by whoever knows its id, so it must name its user. */
     private static boolean mayPay(PaymentMethod method, Charge charge) {
         boolean may = method.getCustomer() == null
-                || charge.userId().toString().equals(method.getMetadata().get("user_id"));
+                || charge.userId().toString().equals(StripeApi.metadata(method.getMetadata(), "user_id"));
         if (!may) {
             log.warn(
                     "The saved payment method for order {} was refused because its metadata[user_id] in"
@@ -109,55 +113,67 @@ public final class StripeProvider implements PaymentProvider {
         return may;
     }
 
-    private CaptureAnswer confirm(Charge charge, PaymentIntent found) throws StripeException {
-        String id = found.getId();
-        String attempt = charge.orderId() + "-" + charge.attempt();
-        PaymentIntent intent = found;
-        try {
-            if (attemptOf(intent) < charge.attempt() && standing(intent).equals(DECLINED)) {
-                PaymentMethod method = api.v1().paymentMethods().retrieve(charge.method());
-                if (!mayPay(method, charge)) {
-                    return DECLINED;
-                }
-                var next = PaymentIntentUpdateParams.builder()
-                        .setPaymentMethod(charge.method())
-                        .addPaymentMethodType(method.getType())
-                        .setCustomer(method.getCustomer())
-                        .putMetadata(ATTEMPT, Integer.toString(charge.attempt()))
-                        .build();
-                intent = StripeApi.insist("method-" + attempt, key -> intents.update(id, next, key));
-            }
-            if (intent.getStatus().equals("requires_confirmation")) {
-                var confirmation = PaymentIntentConfirmParams.builder()
-                        .setReturnUrl(returnUrl)
-                        .build();
-                intent = StripeApi.insist(
-                        "confirm-" + charge.orderId() + "-" + attemptOf(intent),
-                        key -> intents.confirm(id, confirmation, key));
-            }
+    private CaptureAnswer confirm(Charge charge, PaymentIntent intent) throws StripeException {
+        if (charge.isSubmitted() || !StripeIntents.takesMethod(intent)) {
             return standing(intent);
+        }
+        try {
+            return charge.method().startsWith(CONFIRMATION_TOKEN)
+                    ? confirmToken(charge, intent)
+                    : confirmMethod(charge, intent);
         } catch (StripeException e) {
-            StripeApi.requireRefusal(e, id);
-            return standing(intents.retrieve(id));
+            StripeApi.requireRefusal(e, intent.getId());
+            PaymentIntent now = intents.retrieve(intent.getId());
+            return e instanceof CardException ? standing(now) : StripeIntents.afterUnusableMethod(now);
         }
     }
 
-    private static int attemptOf(PaymentIntent intent) {
-        return Integer.parseInt(intent.getMetadata().getOrDefault(ATTEMPT, "1"));
+    /** Stripe accepts a ConfirmationToken only once, so a repetition never tries the card again. */
+    private CaptureAnswer confirmToken(Charge charge, PaymentIntent intent) throws StripeException {
+        return submit(
+                charge,
+                intent,
+                charge.attempt(),
+                PaymentIntentConfirmParams.builder().setConfirmationToken(charge.method()));
     }
 
-    /** Of an intent that was confirmed, or that Stripe refuses to confirm. Why a card was declined is told to nobody. */
-    private static CaptureAnswer standing(PaymentIntent intent) {
-        return switch (intent.getStatus()) {
-            case "succeeded" -> new Taken(intent.getId());
-            case "requires_action" -> new Waiting(Stage.AUTHENTICATION);
-            case "processing" -> new Waiting(Stage.BANK);
-            case "requires_payment_method", "requires_confirmation" -> DECLINED;
-            case "canceled" -> new Refused();
-            default ->
-                throw new OutcomeUnknownException(
-                        "PaymentIntent %s has the unexpected status %s".formatted(intent.getId(), intent.getStatus()));
-        };
+    private CaptureAnswer confirmMethod(Charge charge, PaymentIntent found) throws StripeException {
+        PaymentIntent intent = found;
+        if (attemptOf(found) < charge.attempt()) {
+            PaymentMethod method = api.v1().paymentMethods().retrieve(charge.method());
+            if (!mayPay(method, charge)) {
+                return StripeIntents.afterUnusableMethod(found);
+            }
+            var next = PaymentIntentUpdateParams.builder()
+                    .setPaymentMethod(charge.method())
+                    .setCustomer(method.getCustomer())
+                    .putMetadata(ATTEMPT, Integer.toString(charge.attempt()))
+                    .build();
+            intent = StripeApi.insist(
+                    "method-" + charge.orderId() + "-" + charge.attempt(),
+                    key -> intents.update(found.getId(), next, key));
+        }
+        return intent.getStatus().equals("requires_confirmation")
+                ? submit(charge, intent, attemptOf(intent), PaymentIntentConfirmParams.builder())
+                : standing(intent);
+    }
+
+    private CaptureAnswer submit(
+            Charge charge, PaymentIntent intent, int attempt, PaymentIntentConfirmParams.Builder method)
+            throws StripeException {
+        var confirmation = method.setReturnUrl(Objects.requireNonNullElse(charge.returnUrl(), returnUrl))
+                .build();
+        PaymentIntent confirmed = StripeApi.insist(
+                "confirm-" + charge.orderId() + "-" + attempt,
+                key -> intents.confirm(intent.getId(), confirmation, key));
+        // A replayed response shows the intent as it was at the first request.
+        return standing(
+                StripeApi.isReplayed(confirmed.getLastResponse()) ? intents.retrieve(intent.getId()) : confirmed);
+    }
+
+    private static int attemptOf(PaymentIntent intent) {
+        String attempt = StripeApi.metadata(intent.getMetadata(), ATTEMPT);
+        return attempt != null && attempt.matches("[0-9]{1,9}") ? Integer.parseInt(attempt) : 0;
     }
 
     @Override
@@ -178,10 +194,8 @@ public final class StripeProvider implements PaymentProvider {
     }
 
     @Override
-    public Optional<String> authentication(String reference) {
-        return Optional.ofNullable(certain(() -> intents.retrieve(reference)).getNextAction())
-                .map(PaymentIntent.NextAction::getRedirectToUrl)
-                .map(PaymentIntent.NextAction.RedirectToUrl::getUrl);
+    public Optional<NextAction> authentication(String reference) {
+        return StripeIntents.nextAction(certain(() -> intents.retrieve(reference)));
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.slf4j.Logger;
@@ -33,13 +34,30 @@ record StripeReturns(StripeApi api) {
                     intent);
             return new Refund(key, amount, RefundStatus.FAILED, null);
         }
-        var made = refunds(intent).refund(key);
         try {
-            return made.isPresent() ? made.get() : create(key, intent, amount);
+            var known = madeOrWithdrawn(key, intent, amount);
+            return known.isPresent() ? known.get() : create(key, intent, amount);
         } catch (StripeException e) {
             StripeApi.requireRefusal(e, key);
-            return new Refund(key, amount, RefundStatus.FAILED, null);
+            var failed = new Refund(key, amount, RefundStatus.FAILED, null);
+            // A refund in the Dashboard, or a dispute, may have come between the reading and the request.
+            return "resource_missing".equals(e.getCode())
+                    ? failed
+                    : madeOrWithdrawn(key, intent, amount).orElse(failed);
         }
+    }
+
+    /** Empty if Stripe's records show that the refund is still to be made. */
+    private Optional<Refund> madeOrWithdrawn(String key, String intent, Money amount) throws StripeException {
+        Returns known = look(intent);
+        if (known.equals(Returns.NONE) || known.refund(key).isPresent()) {
+            return known.refund(key);
+        }
+        var paid = api.v1().paymentIntents().retrieve(intent);
+        Money left = known.left(StripeApi.money(paid.getAmount(), paid.getCurrency()));
+        return known.hasOpenDispute() || amount.isGreaterThan(left)
+                ? Optional.of(new Refund(key, amount, RefundStatus.WITHDRAWN, null))
+                : Optional.empty();
     }
 
     private Refund create(String key, String intent, Money amount) throws StripeException {
@@ -95,13 +113,15 @@ record StripeReturns(StripeApi api) {
     }
 
     private static Refund read(com.stripe.model.Refund it) {
-        var status = switch (it.getStatus()) {
+        var status = switch (Objects.toString(it.getStatus(), "pending")) {
             case "succeeded" -> RefundStatus.SUCCEEDED;
-            case "failed", "canceled" -> RefundStatus.FAILED;
+            case "canceled" -> RefundStatus.CANCELLED;
+            case "failed" ->
+                "merchant_request".equals(it.getFailureReason()) ? RefundStatus.CANCELLED : RefundStatus.FAILED;
             default -> RefundStatus.PENDING;
         };
         return new Refund(
-                it.getMetadata().getOrDefault(KEY, it.getId()),
+                Objects.requireNonNullElse(StripeApi.metadata(it.getMetadata(), KEY), it.getId()),
                 StripeApi.money(it.getAmount(), it.getCurrency()),
                 status,
                 it.getId());
@@ -113,14 +133,22 @@ record StripeReturns(StripeApi api) {
             case "won", "warning_closed" -> PaymentStep.Outcome.WON;
             // Some are prevented by giving the money back.
             case "prevented" ->
-                it.getBalanceTransactions().stream().anyMatch(moved -> moved.getAmount() < 0)
+                it.getBalanceTransactions() != null
+                                && it.getBalanceTransactions().stream().anyMatch(moved -> moved.getAmount() < 0)
                         ? PaymentStep.Outcome.LOST
                         : PaymentStep.Outcome.WON;
             default -> null;
         };
         // Where the bank takes no answer, there is no last day.
-        long until = Math.max(Objects.requireNonNullElse(it.getEvidenceDetails().getDueBy(), 0L), it.getCreated());
+        Long dueBy =
+                it.getEvidenceDetails() == null ? null : it.getEvidenceDetails().getDueBy();
+        long until = Math.max(Objects.requireNonNullElse(dueBy, 0L), it.getCreated());
         return new Dispute(
-                it.getId(), StripeApi.money(it.getAmount(), it.getCurrency()), Instant.ofEpochSecond(until), outcome);
+                it.getId(),
+                StripeApi.money(it.getAmount(), it.getCurrency()),
+                Instant.ofEpochSecond(until),
+                outcome,
+                it.getStatus(),
+                null);
     }
 }

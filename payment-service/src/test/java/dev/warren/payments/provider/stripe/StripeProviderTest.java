@@ -3,6 +3,10 @@ package dev.warren.payments.provider.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.stripe.net.HttpClient;
+import com.stripe.net.HttpHeaders;
+import com.stripe.net.StripeRequest;
+import com.stripe.net.StripeResponse;
 import dev.warren.events.Provider;
 import dev.warren.local.Await;
 import dev.warren.local.stripe.StripeBooks;
@@ -16,14 +20,20 @@ import dev.warren.payments.provider.CaptureAnswer.Refused;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.CaptureAnswer.Taken;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
+import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.DeclineReason;
+import dev.warren.payments.provider.Dispute;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderContract;
+import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.joda.money.Money;
@@ -82,7 +92,7 @@ class StripeProviderTest extends ProviderContract {
         eachWriteOnce(luck);
         String intent = opened("pm_card_chargeDeclined");
         assertThat(certain(() -> provider.capture(charge("pm_card_chargeDeclined", 1, intent))))
-                .isEqualTo(new Waiting(Stage.ANOTHER_METHOD));
+                .isEqualTo(new Waiting(Stage.ANOTHER_METHOD, DeclineReason.DECLINED));
 
         eachWriteOnce(luck);
         assertThat(certain(() -> provider.capture(charge("pm_card_visa", 2, intent))))
@@ -131,14 +141,154 @@ class StripeProviderTest extends ProviderContract {
         assertThat(provider.cancel(intent)).isEqualTo(new Taken(intent));
     }
 
-    @Test
-    void a_debit_without_a_mandate_asks_for_another_method() {
-        assertThat(pay("pm_sepa_debit")).isEqualTo(new Waiting(Stage.ANOTHER_METHOD));
+    @ParameterizedTest
+    @CsvSource({
+        "pm_sepa_debit, METHOD_UNUSABLE",
+        "pm_link, METHOD_UNUSABLE",
+        "pm_card_savedElsewhere, METHOD_UNUSABLE",
+        "ctoken_card_savedElsewhere_1, METHOD_UNUSABLE",
+        "pm_Gone, METHOD_UNUSABLE",
+        "ctoken_Expired, METHOD_UNUSABLE",
+        "ctoken_card_chargeDeclinedInsufficientFunds_1, INSUFFICIENT_FUNDS",
+        "pm_card_chargeDeclinedStolenCard, DECLINED"
+    })
+    void after_a_first_method_that_fails_the_customer_gets_a_safe_reason_and_pays_with_link(
+            String method, DeclineReason reason) {
+        String intent = opened(method);
+
+        assertThat(provider.capture(charge(method, 1, intent))).isEqualTo(new Waiting(Stage.ANOTHER_METHOD, reason));
+        assertThat(held()).isZero();
+        assertThat(provider.capture(charge("ctoken_link_2", 2, intent))).isEqualTo(new Taken(intent));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TOO_MANY", "UNREACHABLE", "FAILS_BEFORE", "FAILS_AFTER", "CUT"})
+    void a_confirmation_token_pays_once_whatever_befalls_each_call(Luck luck) {
+        eachWriteOnce(luck);
+
+        assertThat(pay("ctoken_card_visa_1")).isInstanceOf(Taken.class);
+        assertThat(held()).isEqualTo(4250);
     }
 
     @Test
-    void nobody_pays_with_what_another_has_saved() {
-        assertThat(pay("pm_card_savedElsewhere")).isEqualTo(new Refused());
+    void a_repeated_confirmation_reports_the_present_state_and_not_the_stored_response() {
+        var charge = charge("ctoken_card_threeDSecure2Required_1", 1, opened("any"));
+        provider.capture(charge);
+        stripe.books().decide(charge.reference(), false);
+
+        assertThat(provider.capture(charge))
+                .isEqualTo(new Waiting(Stage.ANOTHER_METHOD, DeclineReason.AUTHENTICATION_FAILED));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ctoken_card_threeDSecure2Required_1, AUTHENTICATION, use_stripe_sdk, false",
+        "ctoken_ideal_1, AUTHENTICATION, redirect_to_url, true",
+        "pm_multibanco, INSTRUCTIONS, multibanco_display_details, true"
+    })
+    void every_action_has_a_secret_or_a_url_and_can_be_abandoned_for_another_method(
+            String method, Stage stage, String type, boolean hasUrl) {
+        String intent = opened(method);
+        assertThat(provider.capture(charge(method, 1, intent))).isEqualTo(new Waiting(stage));
+
+        var action = provider.authentication(intent).orElseThrow();
+
+        assertThat(action.type()).isEqualTo(type);
+        assertThat(action.url() != null).isEqualTo(hasUrl);
+        assertThat(action.clientSecret()).startsWith(intent + "_secret_");
+        assertThat(action.toString()).doesNotContain("_secret_");
+        assertThat(provider.capture(charge("pm_Gone", 2, intent)))
+                .isEqualTo(new Waiting(stage, DeclineReason.METHOD_UNUSABLE));
+        assertThat(provider.capture(charge("pm_card_visa", 3, intent))).isEqualTo(new Taken(intent));
+        assertThat(provider.authentication(intent)).isEmpty();
+    }
+
+    @Test
+    void a_refund_is_not_sent_if_the_dashboard_has_left_too_little() {
+        String intent = paid("pm_card_visa");
+        stripe.books().refundInDashboard(intent, 3300);
+        stripe.luck(request -> request.startsWith("POST") ? Luck.UNREACHABLE : Luck.NONE);
+
+        assertThat(provider.refund("part", intent, TEN).status()).isEqualTo(RefundStatus.WITHDRAWN);
+    }
+
+    @Test
+    void a_dashboard_refund_between_the_reading_and_the_request_is_no_failure() {
+        String intent = paid("pm_card_visa");
+        stripe.luck(request -> {
+            if (request.equals("POST /v1/refunds")) {
+                stripe.books().refundInDashboard(intent, 4000);
+            }
+            return Luck.NONE;
+        });
+
+        assertThat(provider.refund("part", intent, TEN).status()).isEqualTo(RefundStatus.WITHDRAWN);
+    }
+
+    @Test
+    void a_cancelled_refund_is_found_without_its_webhook() {
+        String intent = paid("pm_card_visa");
+        stripe.books().cancelRefund(provider.refund("part", intent, TEN).reference());
+
+        assertThat(events.since(now)).containsExactly(new StripeEvents.Signal(intent, true));
+        assertThat(provider.look(intent).refunds(RefundStatus.CANCELLED)).hasSize(1);
+    }
+
+    @Test
+    void a_dispute_stops_refunds_and_shows_its_changes() {
+        String intent = paid("pm_card_createDispute");
+        assertThat(provider.refund("part", intent, TEN).status()).isEqualTo(RefundStatus.WITHDRAWN);
+
+        String id = provider.look(intent).disputes().getFirst().reference();
+        stripe.books().updateDispute(id, "under_review", null);
+
+        assertThat(provider.look(intent).disputes())
+                .containsExactly(new Dispute(id, Fixtures.TOTAL, now, null, "under_review", null));
+    }
+
+    @Test
+    void fields_that_may_be_null_are_null() {
+        var responses = Map.of(
+                "/v1/refunds", """
+                        {"object":"list","has_more":false,"data":[{"object":"refund","id":"re_1","amount":1000,"currency":"eur",
+                        "status":null,"metadata":null,"payment_intent":null}]}""",
+                "/v1/disputes", """
+                        {"object":"list","has_more":false,"data":[]}""",
+                "/v1/payment_intents/pi_1", """
+                        {"object":"payment_intent","id":"pi_1","status":"requires_action","next_action":null,"client_secret":null}""");
+        var sparse = new StripeProvider(
+                new StripeApi(events.settings(), Await.LIMIT, new HttpClient() {
+                    @Override
+                    public StripeResponse request(StripeRequest request) {
+                        return new StripeResponse(
+                                200,
+                                HttpHeaders.of(Map.of()),
+                                responses.get(request.url().getPath()));
+                    }
+                }),
+                events.settings());
+
+        assertThat(sparse.look("pi_1").refunds())
+                .containsExactly(new Refund("re_1", TEN, RefundStatus.PENDING, "re_1"));
+        assertThat(sparse.authentication("pi_1")).contains(new NextAction(null, null, null));
+        assertThat(sparse.capture(new Charge(Fixtures.ORDER, Fixtures.USER, TEN, "pm_1", 1, "pi_1", null, true)))
+                .isEqualTo(new Waiting(Stage.AUTHENTICATION));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST /v1/payment_intents, write access to PaymentIntents",
+        "POST /v1/refunds, write access to Charges and Refunds",
+        "GET /v1/payment_methods, read access to PaymentMethods",
+        "GET /v1/disputes, read access to Disputes",
+        "GET /v1/events, read access to Events"
+    })
+    void the_start_names_a_missing_permission(String forbidden, String permission) {
+        StripePermissions.require(events.api());
+        stripe.luck(request -> request.startsWith(forbidden) ? Luck.FORBIDDEN : Luck.NONE);
+
+        assertThatThrownBy(() -> StripePermissions.require(events.api()))
+                .hasMessageEndingWith("grant it " + permission);
     }
 
     @Test
@@ -174,7 +324,7 @@ class StripeProviderTest extends ProviderContract {
     @ParameterizedTest
     @CsvSource({"sk_live_hush, false", "rk_test_hush, true", "pk_test_hush, false", "rk_test_hush, false", ", false"})
     void with_a_wrong_key_nothing_starts_and_the_key_is_not_told(String key, boolean live) {
-        assertThatThrownBy(() -> events(key, live).requireKey())
+        assertThatThrownBy(() -> StripePermissions.require(events(key, live).api()))
                 .hasMessageContaining("payments.stripe.key must")
                 .hasMessageNotContaining("hush");
     }
