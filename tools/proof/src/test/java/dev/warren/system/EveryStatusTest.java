@@ -49,6 +49,8 @@ class EveryStatusTest {
                 .contains(Catalogue.types().stream()
                         .map(type -> type.name().replaceFirst("\\.v\\d+$", ""))
                         .filter(it -> it.startsWith("order."))
+                        // The map ends with the confirmation; the timeline shows what the shop does afterwards.
+                        .filter(it -> !it.equals("order.fulfilled"))
                         .map(it -> "[\"" + it + "\",")
                         .toList());
     }

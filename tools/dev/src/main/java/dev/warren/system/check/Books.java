@@ -42,7 +42,11 @@ public record Books(
 
         /** From the answer about its credit until it is cancelled. */
         boolean holdsCredit() {
-            return !status.equals("PLACED") && !status.equals("CANCELLED");
+            return !isFree() && !status.equals("PLACED") && !status.equals("CANCELLED");
+        }
+
+        boolean isFree() {
+            return total.minor() == 0;
         }
 
         boolean isSettled() {
@@ -50,11 +54,14 @@ public record Books(
         }
     }
 
-    /** @param sequence of the last event about the user */
+    /**
+     * @param reserved including the orders that were accepted while credit limits were turned off
+     * @param sequence of the last event about the user
+     */
     public record Account(UUID userId, Amount limit, Amount reserved, boolean isErased, long sequence) {}
 
     /**
-     * @param status RESERVED, REFUSED, RELEASED or TOMBSTONE
+     * @param status RESERVED, WAIVED, REFUSED, RELEASED or TOMBSTONE
      * @param amount null where nothing was reserved
      */
     public record Reservation(
@@ -67,6 +74,8 @@ public record Books(
      * @param id null of a tombstone, as are amount and references
      * @param reason of a decline, or null
      * @param returned what it says has gone back, in minor units; null unless there is more to it than one whole refund
+     * @param kept what rightly stays at the provider after a cancellation, in minor units: the customer was repaid
+     *     another way, or the shop cancelled the refund; null for nothing
      */
     public record Payment(
             @Nullable UUID id,
@@ -76,7 +85,8 @@ public record Books(
             @Nullable String reason,
             @Nullable String captureReference,
             @Nullable String refundReference,
-            @Nullable Long returned) {}
+            @Nullable Long returned,
+            @Nullable Long kept) {}
 
     /**
      * One line of the provider's books.

@@ -49,7 +49,7 @@ final class Credits {
     static void reserved(Facts facts, Findings found) {
         var books = facts.evidence.books();
         Map<UUID, List<Amount>> held = books.reservations().stream()
-                .filter(reservation -> reservation.status().equals("RESERVED"))
+                .filter(reservation -> reservation.status().matches("RESERVED|WAIVED"))
                 .collect(Collectors.groupingBy(
                         Reservation::orderId, Collectors.mapping(Reservation::amount, Collectors.toList())));
         for (Order order : books.orders()) {
@@ -139,8 +139,11 @@ final class Credits {
         private void read(Event event) {
             switch (event.type()) {
                 case "user.credit-reserved.v1" -> {
-                    grants.add(event);
-                    recent.add(event);
+                    // A waived reservation has no amount.
+                    if (event.amount() != null) {
+                        grants.add(event);
+                        recent.add(event);
+                    }
                 }
                 case "user.credit-released.v1" -> held -= Amount.orZero(event.amount());
                 default -> limits.add(event);

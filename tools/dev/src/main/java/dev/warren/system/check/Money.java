@@ -25,6 +25,7 @@ final class Money {
             "user.credit-released.v1",
             "payment.refund-succeeded.v1",
             "payment.refund-failed.v1",
+            "payment.refund-cancelled.v1",
             "payment.disputed.v1",
             "payment.dispute-closed.v1");
 
@@ -33,6 +34,7 @@ final class Money {
     /** I5. */
     static void held(Facts facts, Findings found) {
         Map<UUID, List<Entry>> ledger = byOrder(facts);
+        Map<UUID, Long> kept = kept(facts);
         Map<UUID, Long> returned = new HashMap<>();
         facts.evidence
                 .books()
@@ -50,7 +52,7 @@ final class Money {
             }
             long due = order.status().equals("CONFIRMED")
                     ? order.total().minor() - returned.getOrDefault(order.id(), 0L)
-                    : 0;
+                    : kept.getOrDefault(order.id(), 0L);
             found.equal("net amount captured for the %s order".formatted(order.status()), order.id(), due, held);
         }
         for (Entry entry : facts.evidence.books().ledger()) {
@@ -162,6 +164,7 @@ final class Money {
     /** I8. */
     static void lateCaptures(Facts facts, Findings found) {
         Duration bound = facts.evidence.limits().refund();
+        Map<UUID, Long> kept = kept(facts);
         Map<String, Instant> refunds = new HashMap<>();
         for (Entry entry : facts.evidence.books().ledger()) {
             if (entry.kind().equals("REFUND")) {
@@ -171,7 +174,7 @@ final class Money {
         for (Entry capture : facts.evidence.books().ledger()) {
             var cancelled =
                     Optional.ofNullable(capture.orderId()).flatMap(order -> facts.said(order, "order.cancelled.v1"));
-            if (!capture.kind().equals("CAPTURE") || cancelled.isEmpty()) {
+            if (!capture.kind().equals("CAPTURE") || cancelled.isEmpty() || kept.containsKey(capture.orderId())) {
                 continue;
             }
             Instant at = cancelled.get().at();
@@ -185,6 +188,13 @@ final class Money {
                         refunded == null ? "never refunded" : refunded);
             }
         }
+    }
+
+    private static Map<UUID, Long> kept(Facts facts) {
+        return facts.evidence.books().payments().stream()
+                .filter(it -> it.kept() != null)
+                .collect(Collectors.toMap(
+                        Payment::orderId, it -> Objects.requireNonNull(it.kept()), (one, other) -> one));
     }
 
     private static Map<UUID, List<Entry>> byOrder(Facts facts) {

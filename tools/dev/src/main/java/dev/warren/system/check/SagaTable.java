@@ -40,6 +40,9 @@ final class SagaTable {
     private static final String REQUESTED = "order.payment-requested.v1";
     private static final String CONFIRMED = "order.confirmed.v1";
     private static final String CANCELLED = "order.cancelled.v1";
+    private static final String FULFILLED = "order.fulfilled.v1";
+    private static final String FREE_CONFIRMED = "order.free-confirmed.v1";
+    private static final String FREE_CANCELLED = "order.free-cancelled.v1";
     private static final String RESERVED = "user.credit-reserved.v1";
     private static final String REFUSED = "user.credit-refused.v1";
     private static final String RELEASED = "user.credit-released.v1";
@@ -63,9 +66,13 @@ final class SagaTable {
             new Stage("PLACED", PLACED, new Patience("CREDIT_TIMEOUT", Limits::creditDeadline)),
             new Stage("CREDIT_RESERVED", REQUESTED, new Patience("PAYMENT_TIMEOUT", Limits::paymentDeadline)),
             new Stage("CONFIRMED", CONFIRMED, null),
-            new Stage("CANCELLED", CANCELLED, null));
+            new Stage("CONFIRMED", FREE_CONFIRMED, null),
+            new Stage("CONFIRMED", FULFILLED, null),
+            new Stage("CANCELLED", CANCELLED, null),
+            new Stage("CANCELLED", FREE_CANCELLED, null));
 
-    static final List<String> STATUSES = STAGES.stream().map(Stage::status).toList();
+    static final List<String> STATUSES =
+            STAGES.stream().map(Stage::status).distinct().toList();
 
     static final Set<Row> ORDER = Set.of(
             new Row(null, PLACED, null, null),
@@ -79,7 +86,13 @@ final class SagaTable {
             new Row(REQUESTED, CANCELLED, "PAYMENT_DECLINED", DECLINED),
             new Row(REQUESTED, CANCELLED, "PAYMENT_TIMEOUT", null),
             new Row(REQUESTED, CANCELLED, "BY_CUSTOMER", null),
-            new Row(CONFIRMED, CANCELLED, "BY_CUSTOMER", null));
+            new Row(CONFIRMED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(CONFIRMED, FULFILLED, null, null),
+            new Row(FULFILLED, CANCELLED, "BY_CUSTOMER", null),
+            new Row(null, FREE_CONFIRMED, null, null),
+            new Row(FREE_CONFIRMED, FULFILLED, null, null),
+            new Row(FREE_CONFIRMED, FREE_CANCELLED, "BY_CUSTOMER", null),
+            new Row(FULFILLED, FREE_CANCELLED, "BY_CUSTOMER", null));
 
     static final Set<Row> CREDIT = Set.of(
             new Row(null, RESERVED, null, PLACED),
@@ -108,6 +121,8 @@ final class SagaTable {
             Set.of(CAPTURED, REFUNDED),
             "payment.refund-failed.v1",
             Set.of(CAPTURED, REFUNDED),
+            "payment.refund-cancelled.v1",
+            Set.of(CAPTURED, REFUNDED),
             "payment.disputed.v1",
             Set.of(CAPTURED, REFUNDED),
             "payment.dispute-closed.v1",
@@ -120,7 +135,10 @@ final class SagaTable {
      * cancellation its request for the payment.
      */
     static boolean isResent(Event event, List<Event> steps) {
-        if (event.cause() != null || steps.isEmpty() || steps.getLast().type().equals(CONFIRMED)) {
+        if (event.cause() != null
+                || steps.isEmpty()
+                || !Set.of(PLACED, REQUESTED, CANCELLED)
+                        .contains(steps.getLast().type())) {
             return false;
         }
         Event last = steps.getLast();

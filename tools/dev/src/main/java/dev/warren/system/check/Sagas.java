@@ -42,7 +42,7 @@ final class Sagas {
                 .collect(Collectors.groupingBy(Event::order, Collectors.mapping(Event::type, Collectors.toSet())));
         for (Order order : facts.evidence.books().orders()) {
             List<Event> life = facts.lifeOf(order.id());
-            if (order.isSettled() && order.status().equals("CANCELLED")) {
+            if (order.isSettled() && order.status().equals("CANCELLED") && !order.isFree()) {
                 answered(order, facts, paymentAnswers.getOrDefault(order.id(), Set.of()), found);
             }
             var entered = new HashSet<String>();

@@ -24,6 +24,9 @@ public final class NewCommand extends WritingCommand {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
 
+    /** The one example that is not a service. */
+    private static final String FRONT_END = "checkout";
+
     /** The examples call themselves so, some with what they are written in before it. */
     private static final String EXAMPLE = "(?:(?:spring|micronaut)-)?\\b(?:shop|stock)\\b";
 
@@ -49,7 +52,8 @@ public final class NewCommand extends WritingCommand {
 
     /** @throws LocalException {@code NO_SUCH_EXAMPLE}, {@code FOLDER_IN_USE} or {@code BAD_NAME} */
     static void write(Path examples, String from, Path target) throws IOException {
-        List<String> there = names(examples);
+        List<String> there =
+                names(examples).stream().filter(it -> !it.equals(FRONT_END)).toList();
         if (!there.contains(from)) {
             throw new LocalException(
                     "NO_SUCH_EXAMPLE", "--from must be one of %s but was %s".formatted(String.join(", ", there), from));

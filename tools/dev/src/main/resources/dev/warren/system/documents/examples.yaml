@@ -27,6 +27,7 @@ OrderView: &order
   deadline: "2026-01-31T12:05:00.123Z"
   placedAt: &placed "2026-01-31T12:00:00.123Z"
   updatedAt: *placed
+  fulfilledAt: null
 OrderEventView:
   id: 019b2f51-091f-7c3e-a5d0-1b2c3d4e5f60
   type: user.credit-reserved.v1
@@ -71,6 +72,9 @@ PaymentSummary:
   refunds: []
   disputes: []
   captureReference: sim_019b2f510a3f7c55
+  declineReason: null
+  actionType: null
+  clientSecret: null
 
 PaymentController.OtherMethod:
   paymentMethod: pm_card_visa

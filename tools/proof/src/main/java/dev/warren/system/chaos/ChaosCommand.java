@@ -88,14 +88,20 @@ public final class ChaosCommand extends WritingCommand {
                 plan.lasts().toSeconds(),
                 home.project().relativize(folder.path()));
         Outcome outcome;
+        ShopRefunds refunds;
         try (var bar = Progress.of("chaos", plan.orders()).build();
                 var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests)
                         .withStripe(stripe))) {
             bar.setExtraMessage("starting");
-            outcome = new ChaosRun(plan, rig.start(), folder, bar).run();
+            var run = new ChaosRun(plan, rig.start(), folder, bar);
+            outcome = run.run();
+            refunds = run.refunds();
         }
         folder.write(outcome);
         new Report(outcome).timeline().forEach(out::println);
+        if (stripe) {
+            out.println(refunds);
+        }
         outcome.violations().forEach(out::println);
         out.println("report: " + home.project().relativize(folder.report()));
         out.println(outcome);

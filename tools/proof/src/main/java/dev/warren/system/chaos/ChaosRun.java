@@ -54,6 +54,7 @@ final class ChaosRun {
     private final RunFolder folder;
     private final ProgressBar progress;
     private final Faults faults;
+    private final ShopRefunds refunds;
     private final List<Done> done = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
 
@@ -64,22 +65,28 @@ final class ChaosRun {
         this.folder = folder;
         this.progress = progress;
         this.faults = new Faults(rig, plan.seed());
+        this.refunds = new ShopRefunds(rig.stripe(), rig.edge("payment-service").within(Duration.ofSeconds(2)));
     }
 
     /** Blocks until the books are checked. */
     Outcome run() throws IOException, InterruptedException {
         try (var history = ClientHistory.create(folder.history());
-                var banks = Executors.newSingleThreadScheduledExecutor()) {
+                var banks = Executors.newSingleThreadScheduledExecutor();
+                var staff = Executors.newSingleThreadScheduledExecutor()) {
             banks.scheduleWithFixedDelay(this::decide, 0, 7, TimeUnit.SECONDS);
             var users = Customers.register(rig.edge("user-service"), RICH, POOR);
             var customers = new Customers(
                     rig.edge("order-service").within(PATIENCE), history, users, n -> wish(n, users), Duration.ZERO);
             var baseline = plan.warmUp() == 0 ? Optional.<Usage>empty() : Optional.of(baseline(customers));
+            staff.scheduleWithFixedDelay(refunds::act, 0, 1, TimeUnit.SECONDS);
             List<Sampler.Sample> samples = hurt(customers);
             progress.setExtraMessage("waiting until everything has settled");
             rig.awaitReady();
             customers.askAgain(TRY_AGAIN);
             progress.stepTo(customers.accepted());
+            if (!refunds.finish(REST)) {
+                violations.add("The webhooks of the fake Stripe server were not all accepted within " + REST);
+            }
             for (int time = 1; time <= 2; time++) {
                 progress.setExtraMessage("checking consistency, %s of 2".formatted(time));
                 customers.lookAgain();
@@ -87,6 +94,10 @@ final class ChaosRun {
             }
             return new Outcome(plan, done, samples, customers.accepted(), violations);
         }
+    }
+
+    ShopRefunds refunds() {
+        return refunds;
     }
 
     /** At Stripe one in five waits for its customer or its bank. */

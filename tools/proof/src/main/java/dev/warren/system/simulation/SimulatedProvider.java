@@ -4,6 +4,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund;
@@ -85,7 +86,7 @@ class SimulatedProvider implements PaymentProvider, Acquirer {
     }
 
     @Override
-    public Optional<String> authentication(String reference) {
+    public Optional<NextAction> authentication(String reference) {
         return Optional.empty();
     }
 

@@ -111,6 +111,7 @@ final class Witness {
     private static Books.Reservation reservation(Reservation it) {
         return switch (it) {
             case Reservation.Reserved reserved -> reservation(it, "RESERVED", amount(reserved.amount()));
+            case Reservation.Waived waived -> reservation(it, "WAIVED", amount(waived.amount()));
             case Reservation.Refused refused -> reservation(it, "REFUSED", null);
             case Reservation.Released released -> reservation(it, "RELEASED", amount(released.amount()));
             case Reservation.Tombstone tombstone -> reservation(it, "TOMBSTONE", null);
@@ -135,6 +136,7 @@ final class Witness {
                     default -> null;
                 },
                 payment instanceof Payment.Captured it ? it.receipt().refund() : null,
+                null,
                 null);
     }
 

@@ -44,6 +44,7 @@ class ContractIT {
 
     private static final Logger log = LoggerFactory.getLogger(ContractIT.class);
     private static final int REQUESTS = Integer.getInteger("warren.requests", 20);
+    private static final int MORE_TRIES = 1000;
     private static final long SEED = Long.getLong("warren.seed", 1);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
@@ -146,6 +147,12 @@ class ContractIT {
                         done.add(operation);
                     } else if (!call.isRight()) {
                         refused++;
+                    }
+                }
+                // A schema cannot state every rule, such as the allowed return URLs, so it may take more tries.
+                for (int i = 0; i < MORE_TRIES && operation.isAlwaysThere() && !done.contains(operation); i++) {
+                    if (assertDocumented(contract, ApiCall.right(operation, values, random)) < 300) {
+                        done.add(operation);
                     }
                 }
             }

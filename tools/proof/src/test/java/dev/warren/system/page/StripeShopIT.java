@@ -19,10 +19,15 @@ import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +59,14 @@ class StripeShopIT {
     @AutoClose("run")
     private final Runnable backToTheSimulatedProvider = () -> restart(Site.Extras.NONE);
 
+    @AutoClose
+    private final CheckoutPage checkout = new CheckoutPage();
+
     private void restart(Site.Extras extras) {
-        system.service("payment-service").stop();
-        system.service("payment-service").launch(extras);
+        for (String service : List.of("payment-service", "order-service", "user-service")) {
+            system.service(service).stop();
+            system.service(service).launch(extras);
+        }
         system.awaitReady();
     }
 
@@ -64,8 +74,11 @@ class StripeShopIT {
     void start(Rig rig) throws IOException {
         system = rig;
         door = rig.edge("order-service");
-        restart(new Site.Extras(
-                List.of(), StripeStandIn.environment(rig.stripe().uri())));
+        var environment = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
+        environment.put("EDGE_CORS_ALLOWED_ORIGINS", checkout.origin());
+        environment.put("ORDERS_RETURN_URLS", checkout.origin());
+        environment.put("USERS_CREDIT_LIMITS", "false");
+        restart(new Site.Extras(List.of(), environment));
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
         visit = Chromium.visit(rig.service("order-service"), Chromium.calmDesktop());
@@ -128,8 +141,75 @@ class StripeShopIT {
     }
 
     @Test
-    void a_method_that_stripe_does_not_know_cancels_the_order() throws IOException {
-        ends(place(user, "pm_Unknown"), "Cancelled: the payment was declined", CANCELLED);
+    void a_customer_pays_on_the_checkout_page_after_a_decline_a_closed_challenge_and_a_redirect() throws IOException {
+        var price = Map.of("sku", "TEA", "price", Map.of("amount", "20.00", "currency", "EUR"));
+        door.post("/prices", Map.of("prices", List.of(price))).expect(204);
+        try (var page = checkout.open(
+                visit.page().context(),
+                door.pageOf("").resolve("/"),
+                system.stripe().uri(),
+                user)) {
+            CheckoutPage.pay(page, "Card with insufficient funds");
+            page.getByText("Your card has insufficient funds").waitFor();
+            CheckoutPage.pay(page, "Card with 3-D Secure");
+            CheckoutPage.click(page, "Close");
+            page.getByText("The authentication was not completed").waitFor();
+            CheckoutPage.pay(page, "iDEAL");
+            CheckoutPage.click(page, "Succeed");
+            orders.add(CheckoutPage.confirmedOrder(page));
+
+            CheckoutPage.pay(page, "Card with 3-D Secure");
+            CheckoutPage.click(page, "Succeed");
+            orders.add(CheckoutPage.confirmedOrder(page));
+        } finally {
+            door.delete("/prices?sku=TEA").expect(204);
+        }
+    }
+
+    @Test
+    void a_free_order_is_confirmed_fulfilled_and_cancelled_without_a_payment() throws IOException {
+        String order = door.post("/orders", Orders.order(user, "SAMPLE", 1, "0.00", "pm_card_visa"))
+                .expect(202)
+                .get("id")
+                .asText();
+        orders.add(order);
+        door.post("/orders/" + order + "/fulfill").expect(202);
+        ends(order, "Confirmed and fulfilled", CONFIRMED);
+
+        door.post("/orders/" + order + "/cancel").expect(202);
+
+        ends(order, "Cancelled", CONFIRMED, CANCELLED);
+        assertThat(door.read("/payments?orderId=" + order).get("items")).isEmpty();
+    }
+
+    @Test
+    void a_failed_refund_of_a_cancelled_order_is_marked_as_repaid() throws IOException {
+        String order = place(user, "pm_card_refundFail");
+        ends(order, "Confirmed", CONFIRMED);
+        door.post("/orders/" + order + "/fulfill").expect(202);
+        door.post("/orders/" + order + "/cancel").expect(202);
+        decide(payment(order, "/status", "REFUNDED"), "/refunds/0/reference", false);
+
+        act("Mark as repaid", null);
+
+        visit.sees("order-payment", "REPAID another way");
+        payment(order, "/status", "REFUNDED");
+    }
+
+    @Test
+    void a_webhook_of_half_a_megabyte_passes_the_gateway() throws Exception {
+        String event =
+                "{\"livemode\":false,\"data\":{\"object\":{\"evidence\":\"%s\"}}}".formatted("証".repeat(150_000));
+        var request = HttpRequest.newBuilder(door.pageOf("").resolve("/webhooks/stripe"))
+                .header("Content-Type", "application/json")
+                .header("Stripe-Signature", Webhooks.signature(event, Instant.now()))
+                .POST(HttpRequest.BodyPublishers.ofString(event));
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(204);
+        }
     }
 
     @Test
@@ -211,7 +291,7 @@ class StripeShopIT {
     }
 
     private String register(String email) throws IOException {
-        return door.post("/users", Orders.user("Ada", email, "1000.00"))
+        return door.post("/users", Map.of("name", "Ada", "email", email))
                 .expect(201)
                 .get("id")
                 .asText();

@@ -92,7 +92,7 @@ final class Journal {
                     Instant.parse(told.attribute("time").orElse("")),
                     order == null ? null : UUID.fromString(order),
                     cause.isEmpty() ? null : UUID.fromString(cause),
-                    amount(data),
+                    data.path("waived").asBoolean() ? null : amount(data),
                     data.hasNonNull("reason") ? data.get("reason").asText().intern() : null));
         } catch (IOException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
             return Optional.empty();

@@ -75,8 +75,10 @@ final class LiveArchive implements Archive {
             new Table("order-service", "select order_id, event_id, said from order_events", "order_id, position"),
             Account.class,
             new Table("user-service", """
-                    select user_id, limit_minor, currency, reserved_minor, currency, name is null, sequence
-                    from accounts""", "user_id"),
+                    select user_id, limit_minor, currency, reserved_minor + coalesce(waived, 0), currency, name is null, sequence
+                    from accounts left join (
+                        select user_id, sum(amount_minor)::bigint as waived from reservations where status = 'WAIVED' group by user_id
+                    ) as unlimited using (user_id)""", "user_id"),
             Reservation.class,
             new Table(
                     "user-service",
@@ -85,7 +87,7 @@ final class LiveArchive implements Archive {
             Payment.class,
             new Table("payment-service", """
                     select payment_id, order_id, amount_minor, currency, status, reason, capture_reference, refund_reference,
-                        (details::json ->> 'returnedMinor')::bigint
+                        (details::json ->> 'returnedMinor')::bigint, (details::json ->> 'keptMinor')::bigint
                     from payments""", "order_id"),
             Entry.class,
             new Table("payment-service", """

@@ -75,7 +75,8 @@ public final class Quiescence {
                         + (select count(*) from orders where status = 'CANCELLED' and outstanding <> 'NOTHING')""", "order-service", counts);
             count(
                     "payments waiting for the provider in",
-                    "select count(*) from payments where status in ('CAPTURING', 'REFUNDING', 'REFUND_PENDING')",
+                    "select count(*) from payments where deadline is not null"
+                            + " and status in ('CAPTURING', 'CAPTURED', 'REFUNDING', 'REFUND_PENDING', 'REFUNDED')",
                     "payment-service",
                     counts);
             count(
