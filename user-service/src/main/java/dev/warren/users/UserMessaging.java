@@ -9,6 +9,7 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.CreditDecider;
+import dev.warren.users.domain.CreditSettings;
 import dev.warren.users.domain.UserInput;
 import dev.warren.users.storage.AccountStates;
 import io.micronaut.context.annotation.Context;
@@ -21,11 +22,12 @@ import jakarta.inject.Singleton;
 final class UserMessaging {
 
     @Context
-    Commands<UserInput, Account> commands(Messaging messaging, AccountStates states, LookingUp lookingUp) {
+    Commands<UserInput, Account> commands(
+            Messaging messaging, AccountStates states, LookingUp lookingUp, CreditSettings credit) {
         return Warren.service(UserService.PARTICIPANT, EventContract.PERSONAL, messaging)
                 .requestFormats(new Formats(ContractModule.forEvents()))
                 .answers(lookingUp.answers())
-                .start(new CreditDecider(), states)
+                .start(new CreditDecider(credit), states)
                 .commands();
     }
 
