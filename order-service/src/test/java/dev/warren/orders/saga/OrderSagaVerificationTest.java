@@ -17,6 +17,7 @@ import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
 import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
+import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentDelayed;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.Test;
 class OrderSagaVerificationTest {
 
     /** Each may arrive once, at any time. Add a new command of the order here. */
-    private static final List<OrderInput> COMMANDS = List.of(new CancelOrder(ORDER), new ResendRequest(ORDER));
+    private static final List<OrderInput> COMMANDS =
+            List.of(new CancelOrder(ORDER), new ResendRequest(ORDER), new FulfillOrder(ORDER));
 
     private enum Credit {
         NONE,

@@ -90,7 +90,14 @@ class RetentionIT {
         }
         assertThat(runtimeTables())
                 .extracting(AgedRows::what)
-                .containsExactlyInAnyOrder("inbox", "suspects", "dead_letters", "dead_letter_audit", "redrives", "warren_sagas", "warren_saga_audit");
+                .containsExactlyInAnyOrder(
+                        "inbox",
+                        "suspects",
+                        "dead_letters",
+                        "dead_letter_audit",
+                        "redrives",
+                        "warren_sagas",
+                        "warren_saga_audit");
     }
 
     @Test
