@@ -205,6 +205,51 @@ channels:
           autoDelete: false
           vhost: warren
         bindingVersion: 0.3.0
+  order.fulfilled.v1:
+    address: order.fulfilled.v1
+    messages:
+      order.fulfilled.v1:
+        $ref: "#/components/messages/order.fulfilled.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.free-confirmed.v1:
+    address: order.free-confirmed.v1
+    messages:
+      order.free-confirmed.v1:
+        $ref: "#/components/messages/order.free-confirmed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  order.free-cancelled.v1:
+    address: order.free-cancelled.v1
+    messages:
+      order.free-cancelled.v1:
+        $ref: "#/components/messages/order.free-cancelled.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: order.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
   payment.captured.v1:
     address: payment.captured.v1
     messages:
@@ -300,6 +345,21 @@ channels:
     messages:
       payment.refund-failed.v1:
         $ref: "#/components/messages/payment.refund-failed.v1"
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: payment.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: warren
+        bindingVersion: 0.3.0
+  payment.refund-cancelled.v1:
+    address: payment.refund-cancelled.v1
+    messages:
+      payment.refund-cancelled.v1:
+        $ref: "#/components/messages/payment.refund-cancelled.v1"
     bindings:
       amqp:
         is: routingKey
@@ -549,6 +609,39 @@ operations:
         mandatory: true
         timestamp: true
         bindingVersion: 0.3.0
+  order-service.says.order.fulfilled.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.fulfilled.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.free-confirmed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.free-confirmed.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
+  order-service.says.order.free-cancelled.v1:
+    action: send
+    channel:
+      $ref: "#/channels/order.free-cancelled.v1"
+    summary: order-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
   order-service.hears.payment.action-required.v1:
     action: receive
     channel:
@@ -589,6 +682,15 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/payment.disputed.v1"
+    summary: order-service consumes this event from the queue order-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  order-service.hears.payment.refund-cancelled.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/payment.refund-cancelled.v1"
     summary: order-service consumes this event from the queue order-service.events.
     bindings:
       amqp:
@@ -918,6 +1020,17 @@ operations:
         mandatory: true
         timestamp: true
         bindingVersion: 0.3.0
+  payment-service.says.payment.refund-cancelled.v1:
+    action: send
+    channel:
+      $ref: "#/channels/payment.refund-cancelled.v1"
+    summary: payment-service publishes this event.
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        timestamp: true
+        bindingVersion: 0.3.0
   payment-service.says.payment.disputed.v1:
     action: send
     channel:
@@ -1033,6 +1146,24 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.confirmed.v1"
+    summary: notification-service consumes this event from the queue notification-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.order.free-cancelled.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.free-cancelled.v1"
+    summary: notification-service consumes this event from the queue notification-service.events.
+    bindings:
+      amqp:
+        ack: true
+        bindingVersion: 0.3.0
+  notification-service.hears.order.free-confirmed.v1:
+    action: receive
+    channel:
+      $ref: "#/channels/order.free-confirmed.v1"
     summary: notification-service consumes this event from the queue notification-service.events.
     bindings:
       amqp:
@@ -1432,6 +1563,72 @@ components:
               amount: "64.40"
               currency: EUR
             reason: PAYMENT_DECLINED
+    order.fulfilled.v1:
+      name: order.fulfilled.v1
+      title: Order fulfilled
+      summary: The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.fulfilled.v1"
+      bindings:
+        amqp:
+          messageType: order.fulfilled.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+    order.free-confirmed.v1:
+      name: order.free-confirmed.v1
+      title: Free order confirmed
+      summary: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment."
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.free-confirmed.v1"
+      bindings:
+        amqp:
+          messageType: order.free-confirmed.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            items:
+              - sku: TEA-SAMPLE
+                quantity: 1
+                unitPrice:
+                  amount: "0.00"
+                  currency: EUR
+                taxRate: "0.07"
+            total:
+              amount: "0.00"
+              currency: EUR
+            deliveryCountry: DE
+    order.free-cancelled.v1:
+      name: order.free-cancelled.v1
+      title: Free order cancelled
+      summary: An order with a total of zero was cancelled. There is nothing to release or refund.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/order.free-cancelled.v1"
+      bindings:
+        amqp:
+          messageType: order.free-cancelled.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            total:
+              amount: "0.00"
+              currency: EUR
+            reason: BY_CUSTOMER
     payment.captured.v1:
       name: payment.captured.v1
       title: Payment captured
@@ -1586,6 +1783,28 @@ components:
             amount:
               amount: "64.40"
               currency: EUR
+    payment.refund-cancelled.v1:
+      name: payment.refund-cancelled.v1
+      title: Refund cancelled
+      summary: The shop cancelled a refund at the payment provider. It may have been reported as successful earlier.
+      contentType: application/json
+      traits:
+        - $ref: "#/components/messageTraits/event"
+      payload:
+        $ref: "#/components/schemas/payment.refund-cancelled.v1"
+      bindings:
+        amqp:
+          messageType: payment.refund-cancelled.v1
+          bindingVersion: 0.3.0
+      examples:
+        - payload:
+            paymentId: 019b2f51-0b2d-7a94-8e16-3d70c5f1b9ea
+            orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+            userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            amount:
+              amount: "64.40"
+              currency: EUR
+            providerReference: re_3Nk1x2LkdIwHu7ix
     payment.disputed.v1:
       name: payment.disputed.v1
       title: Payment disputed
@@ -2260,6 +2479,9 @@ components:
           description: "The reserved amount, which is the total of the order."
           allOf:
             - $ref: "#/components/schemas/positiveMoney"
+        waived:
+          type: boolean
+          description: "True if the shop runs without credit limits, so that nothing counts against a limit. Otherwise absent."
     user.credit-released.v1:
       title: Credit released
       description: The credit for a cancelled order was released and is available again.
@@ -2436,6 +2658,10 @@ components:
               type: string
               description: The token in its original case. Present only if it has uppercase letters; the token field holds the lowercase form.
               pattern: "^[A-Za-z0-9_]{1,64}$"
+            returnUrl:
+              type: string
+              description: The page to which the customer returns after authenticating the payment. Absent if the shop's default applies.
+              pattern: "^[!-~]{1,2000}$"
         deliveryCountry:
           type: string
           description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown."
@@ -2468,6 +2694,10 @@ components:
           type: string
           description: The token in its original case. Present only if it has uppercase letters; paymentMethod holds the lowercase form.
           pattern: "^[A-Za-z0-9_]{1,64}$"
+        returnUrl:
+          type: string
+          description: The page to which the customer returns after authenticating the payment. Absent if the shop's default applies.
+          pattern: "^[!-~]{1,2000}$"
     order.confirmed.v1:
       title: Order confirmed
       description: The order was confirmed because its payment was captured.
@@ -2511,6 +2741,127 @@ components:
           description: The total of the order.
           allOf:
             - $ref: "#/components/schemas/positiveMoney"
+        reason:
+          description: Why the order was cancelled.
+          enum:
+            - UNKNOWN_USER
+            - INSUFFICIENT_CREDIT
+            - CURRENCY_MISMATCH
+            - CREDIT_TIMEOUT
+            - PAYMENT_TIMEOUT
+            - PAYMENT_DECLINED
+            - BY_CUSTOMER
+    order.fulfilled.v1:
+      title: Order fulfilled
+      description: The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
+      type: object
+      required:
+        - orderId
+        - userId
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+    order.free-confirmed.v1:
+      title: Free order confirmed
+      description: "An order with a total of zero was accepted and confirmed in one step, without credit or a payment."
+      type: object
+      required:
+        - orderId
+        - userId
+        - items
+        - total
+        - deliveryCountry
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        items:
+          type: array
+          description: The ordered items. All of them have the same currency.
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Order item
+            type: object
+            description: One line of the order.
+            required:
+              - sku
+              - quantity
+              - unitPrice
+              - taxRate
+            properties:
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit).
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+              unitPrice:
+                description: "The price of one unit, in the currency of the order."
+                allOf:
+                  - $ref: "#/components/schemas/money"
+              taxRate:
+                type: string
+                description: "The tax rate, as a decimal such as 0.19. It is for information only, and is 0 if there is no tax or the rate is unknown."
+                pattern: "^0(\\.[0-9]{1,4})?$"
+        total:
+          type: object
+          description: "The total of the order, which is zero."
+          properties:
+            amount:
+              type: string
+              description: "Zero, with the decimals of the currency."
+              pattern: "^[0.]+$"
+          allOf:
+            - $ref: "#/components/schemas/money"
+        deliveryCountry:
+          type: string
+          description: "The delivery country, as an ISO 3166-1 alpha-2 code such as DE, or ZZ if it is unknown."
+          pattern: "^[A-Z]{2}$"
+    order.free-cancelled.v1:
+      title: Free order cancelled
+      description: An order with a total of zero was cancelled. There is nothing to release or refund.
+      type: object
+      required:
+        - orderId
+        - userId
+        - total
+        - reason
+      properties:
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        total:
+          type: object
+          description: "The total of the order, which is zero."
+          properties:
+            amount:
+              type: string
+              description: "Zero, with the decimals of the currency."
+              pattern: "^[0.]+$"
+          allOf:
+            - $ref: "#/components/schemas/money"
         reason:
           description: Why the order was cancelled.
           enum:
@@ -2740,6 +3091,37 @@ components:
           description: The amount of the refund that is still owed to the customer.
           allOf:
             - $ref: "#/components/schemas/positiveMoney"
+    payment.refund-cancelled.v1:
+      title: Refund cancelled
+      description: The shop cancelled a refund at the payment provider. It may have been reported as successful earlier.
+      type: object
+      required:
+        - paymentId
+        - orderId
+        - userId
+        - amount
+        - providerReference
+      properties:
+        paymentId:
+          description: "The ID of the payment, as a lowercase UUID. An order has at most one payment."
+          allOf:
+            - $ref: "#/components/schemas/paymentId"
+        orderId:
+          description: "The ID of the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/orderId"
+        userId:
+          description: "The ID of the user who placed the order, as a lowercase UUID."
+          allOf:
+            - $ref: "#/components/schemas/userId"
+        amount:
+          description: The amount of the cancelled refund.
+          allOf:
+            - $ref: "#/components/schemas/positiveMoney"
+        providerReference:
+          description: The payment provider's ID for the refund.
+          allOf:
+            - $ref: "#/components/schemas/providerReference"
     payment.disputed.v1:
       title: Payment disputed
       description: The customer disputed the payment with their bank.

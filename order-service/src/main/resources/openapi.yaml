@@ -30,9 +30,6 @@ servers:
     description: "payment-service, through the gateway of the service that serves this document"
   - url: services/notification-service
     description: "notification-service, through the gateway of the service that serves this document"
-security:
-  - bearer: []
-  - {}
 tags:
   - name: Orders
     description: "Place, cancel and read orders. Placing and cancelling return before processing finishes. Handled by order-service."
@@ -93,6 +90,7 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security: []
       tags:
         - Documents
   /dead-letters:
@@ -142,6 +140,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /dead-letters/forecast:
@@ -158,6 +159,11 @@ paths:
           in: query
           schema:
             type: string
+        - name: force
+          in: query
+          schema:
+            type: boolean
+            default: false
       responses:
         "200":
           description: The request succeeded.
@@ -185,12 +191,15 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /dead-letters/redrive:
     post:
       summary: Redrives all parked dead letters that match the filter.
-      description: "Redrives all parked dead letters that match the filter. The redrive runs in the background. It sends one message as a canary, then ten, then the rest at a limited rate. It stops when a message fails again."
+      description: "Redrives all parked dead letters that match the filter. The redrive runs in the background. It sends one message as a canary, then ten, then the rest at a limited rate. Once a message has failed again, it sends only those that a forecast does not expect to fail."
       operationId: redriveDeadLetters
       parameters:
         - name: type
@@ -239,6 +248,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /dead-letters/redrives/{id}:
@@ -276,6 +288,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /dead-letters/{id}:
@@ -313,6 +328,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
     put:
@@ -365,6 +383,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
     delete:
@@ -414,6 +435,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /dead-letters/{id}/redrive:
@@ -463,6 +487,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Dead letters
   /events:
@@ -518,6 +545,15 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
+        - bearer:
+            - warren-listener
       tags:
         - Events
   /health:
@@ -532,6 +568,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -540,12 +582,16 @@ paths:
           $ref: "#/components/responses/HeadersTooLarge"
         "500":
           $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
         "503":
           description: The check failed. The body describes the cause.
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Management
   /health/liveness:
@@ -560,6 +606,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -568,12 +620,16 @@ paths:
           $ref: "#/components/responses/HeadersTooLarge"
         "500":
           $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
         "503":
           description: The check failed. The body describes the cause.
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Management
   /health/readiness:
@@ -588,6 +644,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -596,19 +658,25 @@ paths:
           $ref: "#/components/responses/HeadersTooLarge"
         "500":
           $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
         "503":
           description: The check failed. The body describes the cause.
           content:
             application/json:
               schema:
                 $ref: "#/components/schemas/Health"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Management
   /info:
     get:
       operationId: info
+      security:
+        - bearer:
+            - operator
       summary: Returns the name and version of the service.
-      security: []
       responses:
         "200":
           description: The build information.
@@ -616,6 +684,12 @@ paths:
             application/json:
               schema:
                 type: object
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -624,13 +698,20 @@ paths:
           $ref: "#/components/responses/HeadersTooLarge"
         "500":
           $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
         "503":
           $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Management
   /loggers:
     get:
       operationId: loggers
+      security:
+        - bearer:
+            - operator
       summary: Lists the loggers and their levels.
       responses:
         "200":
@@ -686,6 +767,9 @@ paths:
   /loggers/{name}:
     get:
       operationId: logger
+      security:
+        - bearer:
+            - operator
       summary: Returns the level of one logger.
       parameters:
         - name: name
@@ -727,6 +811,9 @@ paths:
         - Management
     post:
       operationId: setLogger
+      security:
+        - bearer:
+            - operator
       summary: Sets the level of a logger and its descendants until the instance stops.
       parameters:
         - name: name
@@ -822,6 +909,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Notifications
   /notifications/{id}/resend:
@@ -862,6 +956,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Notifications
   /notifications/{id}/text:
@@ -900,6 +999,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Notifications
   /openapi:
@@ -936,6 +1042,7 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security: []
       tags:
         - Documents
   /orders:
@@ -987,6 +1094,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
     post:
@@ -1044,6 +1158,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/searches:
@@ -1080,6 +1199,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/waiting:
@@ -1113,6 +1235,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/waiting/resend:
@@ -1153,6 +1280,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/{id}:
@@ -1193,12 +1325,19 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/{id}/cancel:
     post:
       summary: Cancels an order.
-      description: Cancels an order. Repeating the request has no further effect.
+      description: "Cancels an order. Repeating the request has no further effect. Once the order is fulfilled or the cancellation window has ended, only support and operators can cancel it."
       operationId: cancelOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1219,6 +1358,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "406":
           $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: The customer can no longer cancel the order.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "431":
@@ -1231,6 +1376,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/{id}/events:
@@ -1270,6 +1422,60 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
+      tags:
+        - Orders
+  /orders/{id}/fulfill:
+    post:
+      summary: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it."
+      description: "Marks a confirmed order as fulfilled, which ends the customer's right to cancel it. Repeating the request has no further effect."
+      operationId: fulfillOrder
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "202":
+          description: The order is marked as fulfilled.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: The order is not confirmed.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Orders
   /orders/{id}/resend:
@@ -1313,6 +1519,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Orders
   /payments:
@@ -1357,6 +1568,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Payments
   /payments/{id}:
@@ -1397,12 +1615,19 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Payments
   /payments/{id}/method:
     put:
-      summary: Tries another payment method after one was declined.
-      description: Tries another payment method after one was declined. A payment allows five attempts in total.
+      summary: "Tries another payment method after one failed, or instead of completing an authentication."
+      description: "Tries another payment method after one failed, or instead of completing an authentication. A payment allows five attempts in total."
       operationId: chooseMethod
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1451,6 +1676,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
       tags:
         - Payments
   /payments/{id}/refunds:
@@ -1512,6 +1742,56 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+      tags:
+        - Payments
+  /payments/{id}/repaid:
+    post:
+      summary: "Records that the customer received the money of the failed refunds another way, such as by bank transfer."
+      description: "Records that the customer received the money of the failed refunds another way, such as by bank transfer. This also applies to the refund of a cancelled order that the shop cancelled at the provider. No money moves."
+      operationId: recordRepayment
+      parameters:
+        - $ref: "#/components/parameters/id"
+      responses:
+        "202":
+          description: The repayment is recorded.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentSummary"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: The payment owes the customer no failed or cancelled refund.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Payments
   /payments/{id}/retry:
@@ -1552,11 +1832,15 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Payments
   /prices:
     get:
-      summary: "Lists past, current and future prices, in the order in which they were set."
+      summary: Lists prices in the order in which they were set.
+      description: Lists prices in the order in which they were set. Customers get the current prices; support and operators also get past and future ones.
       operationId: prices
       parameters:
         - name: sku
@@ -1595,6 +1879,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Prices
     post:
@@ -1640,6 +1931,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Prices
     delete:
@@ -1677,13 +1971,18 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Prices
   /prometheus:
     get:
       operationId: metrics
+      security:
+        - bearer:
+            - operator
       summary: Returns all metrics in the Prometheus text format.
-      security: []
       responses:
         "200":
           description: The current metrics.
@@ -1691,6 +1990,12 @@ paths:
             text/plain:
               schema:
                 type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "429":
@@ -1699,8 +2004,12 @@ paths:
           $ref: "#/components/responses/HeadersTooLarge"
         "500":
           $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
         "503":
           $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
       tags:
         - Management
   /registry:
@@ -1747,6 +2056,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-registrant
       tags:
         - Management
   /registry/{name}:
@@ -1785,7 +2099,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "Another service uses this name or path (NAME_TAKEN), or the service has reached its limit of instances (TOO_MANY_INSTANCES)."
+          description: "The name is a built-in path or is used by another service (NAME_TAKEN), or the service has reached its limit of instances (TOO_MANY_INSTANCES)."
           content:
             application/problem+json:
               schema:
@@ -1806,6 +2120,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-registrant
       tags:
         - Management
   /registry/{name}/{id}:
@@ -1844,6 +2163,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-registrant
       tags:
         - Management
   /schemas:
@@ -1877,6 +2201,7 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security: []
       tags:
         - Documents
   /schemas/{type}:
@@ -1919,6 +2244,7 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security: []
       tags:
         - Documents
   /services:
@@ -1959,6 +2285,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-registrant
       tags:
         - Services
   /services/{name}:
@@ -2005,6 +2336,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+        - bearer:
+            - warren-registrant
       tags:
         - Services
   /simulated-provider:
@@ -2038,6 +2374,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Simulated provider
     put:
@@ -2081,6 +2420,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Simulated provider
   /traces/{traceId}:
@@ -2124,6 +2466,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Traces
   /users:
@@ -2160,6 +2505,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
       tags:
         - Users
     post:
@@ -2211,6 +2561,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Users
   /users/{id}:
@@ -2257,6 +2610,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Users
     delete:
@@ -2297,6 +2657,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
       tags:
         - Users
     patch:
@@ -2357,6 +2722,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - operator
       tags:
         - Users
   /users/{id}/credit-limit:
@@ -2390,6 +2760,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "406":
           $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: The limit is not in the currency of the user's credit.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "410":
           description: The user was erased.
           content:
@@ -2418,6 +2794,9 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
       tags:
         - Users
   /users/{id}/notes:
@@ -2457,6 +2836,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Users
     post:
@@ -2504,6 +2888,11 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Users
   /users/{id}/orders:
@@ -2547,6 +2936,13 @@ paths:
           $ref: "#/components/responses/Unavailable"
         "504":
           $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - customer
+        - bearer:
+            - warren-support
+        - bearer:
+            - operator
       tags:
         - Users
 components:
@@ -2555,7 +2951,7 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
-      description: "Required when security is enabled. When security is disabled, a service listens only on the loopback interface."
+      description: "Each operation lists the roles that may call it; one of them is sufficient. When security is disabled, no token is required, and a service listens only on the loopback interface."
   parameters:
     id:
       name: id
@@ -3018,12 +3414,25 @@ components:
           failing:
             there is no such order: 3
           summary: "412 of 415 would be handled; 3 would fail again: there is no such order"
+    DeclineReason:
+      type: string
+      description: "Why the last payment method failed. Every value is safe to show to the customer: a card that was reported as lost, stolen or fraudulent is just `DECLINED`."
+      enum:
+        - DECLINED
+        - INSUFFICIENT_FUNDS
+        - EXPIRED_CARD
+        - INCORRECT_DETAILS
+        - AUTHENTICATION_FAILED
+        - PROCESSING_ERROR
+        - METHOD_UNUSABLE
     Dispute:
       required:
         - reference
         - amount
         - until
         - outcome
+        - status
+        - readAt
       type: object
       properties:
         reference:
@@ -3038,6 +3447,17 @@ components:
           oneOf:
             - $ref: "#/components/schemas/PaymentStep.Outcome"
             - type: "null"
+        status:
+          type:
+            - string
+            - "null"
+          description: "the provider's name for the state of the dispute, such as `under_review`; null if it is unknown"
+        readAt:
+          type:
+            - string
+            - "null"
+          description: when the dispute was last read from the provider; null if that is unknown
+          format: date-time
       description: A dispute (chargeback) that the customer opened with their bank.
     FieldError:
       type: object
@@ -3160,7 +3580,6 @@ components:
       additionalProperties: false
     NewUser:
       required:
-        - creditLimit
         - email
         - name
       type: object
@@ -3402,7 +3821,6 @@ components:
     OrderRequest:
       required:
         - items
-        - paymentMethod
         - userId
       type: object
       properties:
@@ -3419,10 +3837,14 @@ components:
         paymentMethod:
           pattern: "^(?:[A-Za-z0-9_]{1,64})$"
           type: string
+          description: "the payment provider's token, such as the ID of a Stripe ConfirmationToken or PaymentMethod; required unless the total is zero"
         deliveryCountry:
           pattern: ^(AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY|HK|HM|HN|HR|HT|HU|ID|IE|IL|IM|IN|IO|IQ|IR|IS|IT|JE|JM|JO|JP|KE|KG|KH|KI|KM|KN|KP|KR|KW|KY|KZ|LA|LB|LC|LI|LK|LR|LS|LT|LU|LV|LY|MA|MC|MD|ME|MF|MG|MH|MK|ML|MM|MN|MO|MP|MQ|MR|MS|MT|MU|MV|MW|MX|MY|MZ|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU|WF|WS|XK|YE|YT|ZA|ZM|ZW|ZZ)$
           type: string
           description: the destination country as an ISO 3166-1 alpha-2 code; `ZZ` (unknown) if omitted
+        returnUrl:
+          type: string
+          description: "the page to which the customer returns after authenticating the payment. It must be allowed by `orders.return-urls`, and it must not contain personal data; the shop's default if omitted"
       description: The body of `POST /orders`.
       additionalProperties: false
       examples:
@@ -3486,6 +3908,7 @@ components:
         - deadline
         - placedAt
         - updatedAt
+        - fulfilledAt
       type: object
       properties:
         id:
@@ -3504,6 +3927,7 @@ components:
           $ref: "#/components/schemas/Money"
         paymentMethod:
           type: string
+          description: the payment provider's token; `none` if the total is zero
         deliveryCountry:
           type: string
           description: an ISO 3166-1 alpha-2 code; `ZZ` if the country is unknown
@@ -3532,6 +3956,12 @@ components:
           format: date-time
         updatedAt:
           type: string
+          format: date-time
+        fulfilledAt:
+          type:
+            - string
+            - "null"
+          description: when the shop marked the confirmed order as fulfilled; otherwise null
           format: date-time
       description: An order.
       examples:
@@ -3562,6 +3992,7 @@ components:
           deadline: "2026-01-31T12:05:00.123Z"
           placedAt: "2026-01-31T12:00:00.123Z"
           updatedAt: "2026-01-31T12:00:00.123Z"
+          fulfilledAt: null
     Page_DeadLetterView.Summary_:
       required:
         - items
@@ -3708,6 +4139,7 @@ components:
               deadline: "2026-01-31T12:05:00.123Z"
               placedAt: "2026-01-31T12:00:00.123Z"
               updatedAt: "2026-01-31T12:00:00.123Z"
+              fulfilledAt: null
           nextCursor: null
     Page_PaymentSummary_:
       required:
@@ -3742,6 +4174,9 @@ components:
               refunds: []
               disputes: []
               captureReference: sim_019b2f510a3f7c55
+              declineReason: null
+              actionType: null
+              clientSecret: null
           nextCursor: null
     Page_Price_:
       required:
@@ -3969,6 +4404,9 @@ components:
         - refunds
         - disputes
         - captureReference
+        - declineReason
+        - actionType
+        - clientSecret
       type: object
       properties:
         id:
@@ -4012,7 +4450,7 @@ components:
           type:
             - string
             - "null"
-          description: "the URL at which the customer authenticates the payment. It is returned only to that customer, and only when this single payment is requested; otherwise null"
+          description: "the URL at which the customer authenticates the payment, if the action has one. It is returned only to that customer and to operators, and only when this single payment is requested; otherwise null"
         until:
           type:
             - string
@@ -4032,6 +4470,20 @@ components:
             - string
             - "null"
           description: "the provider's id for the payment itself, even after a refund; null if there is none"
+        declineReason:
+          oneOf:
+            - $ref: "#/components/schemas/DeclineReason"
+            - type: "null"
+        actionType:
+          type:
+            - string
+            - "null"
+          description: "the provider's name for the authentication, such as `use_stripe_sdk`; returned like `actionUrl`"
+        clientSecret:
+          type:
+            - string
+            - "null"
+          description: the secret with which Stripe.js performs the authentication; returned like `actionUrl`
       description: The payment for an order.
       examples:
         - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
@@ -4051,6 +4503,9 @@ components:
           refunds: []
           disputes: []
           captureReference: sim_019b2f510a3f7c55
+          declineReason: null
+          actionType: null
+          clientSecret: null
     Price:
       required:
         - sku
@@ -4251,13 +4706,16 @@ components:
       description: A refund of all or part of a payment.
     Refund.RefundStatus:
       type: string
-      description: "The status of a refund. It never returns to an earlier value, but a SUCCEEDED refund can still become FAILED. A FAILED refund becomes REPLACED when another refund takes its place."
+      description: "The status of a refund. It never returns to an earlier value, but a SUCCEEDED refund can still become FAILED, or CANCELLED if the shop cancels it at the provider. A WITHDRAWN refund was not sent, because the provider showed a dispute or too little left to refund. A FAILED refund becomes REPLACED when another refund takes its place, or REPAID when an operator records that the customer received the money another way."
       enum:
         - ASKED
         - PENDING
         - SUCCEEDED
         - FAILED
+        - WITHDRAWN
+        - CANCELLED
         - REPLACED
+        - REPAID
     Registration:
       required:
         - port
@@ -4736,6 +5194,7 @@ components:
               deadline: "2026-01-31T12:05:00.123Z"
               placedAt: "2026-01-31T12:00:00.123Z"
               updatedAt: "2026-01-31T12:00:00.123Z"
+              fulfilledAt: null
           nextCursor: null
     UserPatch:
       minProperties: 1
