@@ -19,7 +19,7 @@ create table warren_sagas (
 );
 create index warren_sagas_waiting on warren_sagas (saga, status, step, since, key) include (deadline)
     where step is not null;
-create index warren_sagas_by_deadline on warren_sagas (deadline) where deadline is not null;
+create index warren_sagas_by_deadline on warren_sagas (saga, deadline) where deadline is not null;
 create index warren_sagas_by_expiry on warren_sagas (expires_at) where expires_at is not null;
 create index warren_sagas_by_subject on warren_sagas (subject);
 

@@ -35,6 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -124,6 +125,34 @@ class SagasIT {
     }
 
     @Test
+    void a_saga_takes_enough_messages_for_full_batches_and_waits_for_a_callers_open_start() throws Exception {
+        var notes = new AtomicInteger();
+        var saga = noting("a");
+        Warren warren = workshop.start(service(saga).on(Note.class, (it, tx) -> notes.incrementAndGet()));
+        var vhost = workshop.vhost;
+        try (var broker = vhost.admin()
+                        .connections(vhost.host(), vhost.port(), vhost.name())
+                        .newConnection();
+                var caller = workshop.database.getConnection()) {
+            var channel = broker.createChannel();
+            String queue = "workshop.handler.saga.a.events";
+            warren.pause("saga.a");
+            await().until(() -> channel.consumerCount(queue) == 0);
+            workshop.publish(Workshop.jobs(260));
+            await().until(() -> channel.messageCount(queue) == 260);
+            caller.setAutoCommit(false);
+            warren.startSaga(caller, saga, new Order("job 0"));
+
+            warren.resume("saga.a");
+            await().until(() -> channel.messageCount(queue) == 0);
+            caller.commit();
+        }
+
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(notes).hasValue(260);
+    }
+
+    @Test
     void a_timeout_compensates_and_a_failing_compensation_waits_for_the_operator() throws Exception {
         var saga = SagaDefinition.of("trip", Trip.class, Trip::id)
                 .step(
@@ -210,6 +239,62 @@ class SagasIT {
                 .containsExactlyInAnyOrderElementsOf(Stream.of(0, 1, 2, 4)
                         .map(i -> ids.get(i) + " costs 100")
                         .toList()));
+    }
+
+    @Test
+    void a_renamed_step_keeps_its_idempotency_key_and_the_time_that_an_outage_added() throws Exception {
+        Function<String, SagaDefinition<Trip>> payingIn = step -> SagaDefinition.of("trip", Trip.class, Trip::id)
+                .step(
+                        step,
+                        s -> s.call(CHARGE, t -> t)
+                                .timeout(ofMinutes(5))
+                                .retries(Retries.times(5, ofMinutes(5)))
+                                .noCompensation());
+        var unanswered = CHARGE.handledBy((it, key) -> {
+            calls.add(key);
+            throw new IOException("no answer");
+        });
+        var old = payingIn.apply("pay");
+        Warren first = workshop.start(service(old).effect(unanswered));
+        start(first, old, trip);
+        await().until(() -> calls.size() == 1);
+        first.close();
+        workshop.execute("update warren_sagas set deadline = deadline + interval '1 hour'");
+
+        var renamed = payingIn.apply("charge").renamedStep("pay", "charge");
+        Warren second = workshop.start(service(renamed).effect(unanswered));
+        assertThat(awaitStep(second, "trip", trip.id(), SagaStatus.RUNNING, "charge")
+                        .deadline())
+                .isAfter(Instant.now().plus(ofMinutes(30)));
+        for (int attempt : List.of(2, 3)) {
+            second.sagas().retry("trip", trip.id(), "charge", "operator");
+            await().until(() -> calls.size() == attempt);
+        }
+
+        assertThat(Set.copyOf(calls)).as("idempotency keys").hasSize(1);
+    }
+
+    @Test
+    void the_instances_of_a_removed_saga_are_not_listed_as_waiting() throws Exception {
+        Warren first = workshop.start(trips(TRIP));
+        start(first, TRIP, trip);
+
+        assertThat(workshop.start(service(noting("a")).removedSaga("trip")).sagas().waiting())
+                .isEmpty();
+    }
+
+    @Test
+    void data_that_cannot_be_read_back_is_refused_when_the_saga_starts() throws Exception {
+        interface Payment {}
+        record Card(String number) implements Payment {}
+        record Basket(String id, Payment payment) {}
+        var saga = SagaDefinition.of("basket", Basket.class, Basket::id)
+                .step("room", s -> s.completesOn(RoomReserved.class).timeout(ofMinutes(5)));
+        Warren warren = workshop.start(service(saga));
+
+        assertThatThrownBy(() -> start(warren, saga, new Basket("b", new Card("4242"))))
+                .hasMessageContainingAll("Basket cannot be read back", "\"payment\"")
+                .hasMessageNotContaining("4242");
     }
 
     @Test

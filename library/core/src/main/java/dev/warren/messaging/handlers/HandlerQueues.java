@@ -41,6 +41,7 @@ final class HandlerQueues {
     private final Broker broker;
     private final BiConsumer<String, Delivery> receiver;
     private final Map<String, HandlerDefinition> handlers = new TreeMap<>();
+    private final Set<String> batched;
     private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
     private final Map<String, Channel> channels = new ConcurrentHashMap<>();
     private final List<Listener> formerQueues = new CopyOnWriteArrayList<>();
@@ -50,13 +51,14 @@ final class HandlerQueues {
 
     HandlerQueues(
             Participant service,
-            List<HandlerDefinition> handlers,
+            Handlers.Application application,
             Broker broker,
             BiConsumer<String, Delivery> receiver) {
         this.service = service;
         this.broker = broker;
         this.receiver = receiver;
-        handlers.forEach(handler -> this.handlers.put(handler.name(), handler));
+        batched = application.batched();
+        application.handlers().forEach(handler -> handlers.put(handler.name(), handler));
     }
 
     Set<String> names() {
@@ -74,12 +76,19 @@ final class HandlerQueues {
         Waits.thread("former-handler-queues", this::consumeFormerQueues).start();
     }
 
-    private void listen(HandlerDefinition handler) {
-        String queue = handler.queue(service);
+    private int prefetch(HandlerDefinition handler) {
+        if (batched.contains(handler.name())) {
+            // Only a full batch keeps sagas from timing out while their replies wait in the queue.
+            return broker.prefetch();
+        }
         var execution = handler.execution();
         int threads = Math.max(1, execution.concurrency());
         int needed = 2 * threads * execution.batchSize();
-        int prefetch = Math.min(65_535, Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD)));
+        return Math.min(65_535, Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD)));
+    }
+
+    private void listen(HandlerDefinition handler) {
+        String queue = handler.queue(service);
         var upkeep = new Upkeep() {
             @Override
             public void verify(Connection connection) throws IOException {
@@ -108,7 +117,7 @@ final class HandlerQueues {
                 }
             }
         };
-        var listener = new Listener(broker.link(), queue, prefetch, upkeep, it -> receiver.accept(queue, it));
+        var listener = new Listener(broker.link(), queue, prefetch(handler), upkeep, it -> receiver.accept(queue, it));
         listeners.put(handler.name(), listener);
         listener.start();
     }

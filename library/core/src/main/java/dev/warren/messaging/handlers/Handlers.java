@@ -94,7 +94,7 @@ public final class Handlers implements QueueConsumer {
         shutdownTimeout = settings.shutdownTimeout();
         acknowledgements = new Acknowledgements(timer, configuration.prefetch());
         var broker = new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch());
-        queues = new HandlerQueues(service, application.handlers(), broker, this::receive);
+        queues = new HandlerQueues(service, application, broker, this::receive);
         sources = new SourceQueues(service.routes(), broker, this::receive);
         monitor = new Monitor(queues.names(), settings.timeout(), meters);
         invoker = new Invoker(application.interceptors(), monitor, stopping);

@@ -28,7 +28,20 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
         return migrations.isEmpty() ? 1 : migrations.lastKey();
     }
 
-    String write(Object value) {
+    /** Refuses a value that cannot be read back: its instance could never continue, and no release would start. */
+    String write(T value) {
+        String json = toJson(value);
+        try {
+            codec.read(json, type);
+            return json;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be read back from its JSON (%s). Use records, or annotate the classes for the codec"
+                            .formatted(type.getName(), reason(e)));
+        }
+    }
+
+    String toJson(Object value) {
         try {
             return codec.write(value);
         } catch (IOException e) {
@@ -76,7 +89,7 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
     /** Mappers ignore unknown fields, so a renamed field would be read without an error and lose its value. */
     void requireNoLoss(String json, int version) {
         String migrated = migrate(json, version);
-        String rewritten = write(read(migrated, type));
+        String rewritten = toJson(read(migrated, type));
         if (!rewritten.equals(migrated)) {
             requireNoLoss(parse(migrated), parse(rewritten));
         }

@@ -7,6 +7,7 @@ import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -60,7 +61,7 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
     }
 
     @Override
-    public Columns write(S state) {
+    public Columns write(S state, Map<String, String> formerNames) {
         return new Columns(format.write(state), "{\"version\":" + format.version() + "}");
     }
 
@@ -83,7 +84,7 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
     }
 
     @Override
-    public Optional<I> perform(String key, F effect, Instant now) {
+    public Optional<I> perform(String key, F effect, Map<String, String> formerNames, Instant now) {
         if (model.effects() == null) {
             throw new IllegalStateException("Saga %s requested the effect %s. Add effects(…) to its definition"
                     .formatted(name(), describeEffect(effect)));

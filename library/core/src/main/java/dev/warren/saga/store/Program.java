@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -57,16 +58,25 @@ public interface Program<S, I, F> {
 
     Duration retention();
 
-    Columns write(S state);
+    /** @param formerNames see {@link #formerNames} */
+    Columns write(S state, Map<String, String> formerNames);
 
     /** @throws UnreadableStateException if this release cannot read the columns */
     S read(Columns columns);
+
+    /**
+     * Returns the names under which an instance stored the steps that were renamed since, by their current names. The
+     * instance keeps them, because they are part of the idempotency keys of its calls.
+     */
+    default Map<String, String> formerNames(Columns columns) {
+        return Map.of();
+    }
 
     /** @throws UnreadableStateException if reading and writing the columns would lose a value */
     void requireNoLoss(Columns columns);
 
     /** Performs an effect. Returns empty if it is too late for it. */
-    Optional<I> perform(String key, F effect, Instant now);
+    Optional<I> perform(String key, F effect, Map<String, String> formerNames, Instant now);
 
     /** Names an input in the history, without its content. */
     default String describeInput(I input) {

@@ -7,9 +7,11 @@ import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,27 +35,39 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             update warren_sagas set deadline = least(deadline, ?)
             where step is not null and saga = ? and status = ? and step = ?""";
 
-    /** Instances whose stored step differs from the step that this release derives from their state. */
-    private record Moved(String saga, String status, String step) {}
+    private static final String RENAME = "update warren_sagas set step = ? where saga = ? and status = ? and step = ?";
+
+    private record Group(String saga, String status, String step) {}
 
     /** Returns the problems, each with its number of instances. It changes nothing, and needs no tables. */
     public List<String> problems(Connection transaction) throws SQLException {
-        return problems(transaction, new HashSet<>());
+        return problems(transaction, new HashMap<>());
     }
 
-    /** Like {@link #problems}. If there are none, it wakes the instances whose step was renamed or removed. */
+    /** Like {@link #problems}. If there are none, it updates the instances whose step was renamed or removed. */
     public List<String> beforeStart(Connection transaction, Instant now) throws SQLException {
-        var moved = new HashSet<Moved>();
-        var problems = problems(transaction, moved);
+        var steps = new HashMap<Group, Set<String>>();
+        var problems = problems(transaction, steps);
         if (problems.isEmpty()) {
-            for (Moved group : moved) {
-                Sql.update(transaction, WAKE, now, group.saga(), group.status(), group.step());
+            for (var group : steps.entrySet()) {
+                move(transaction, group.getKey(), group.getValue(), now);
             }
         }
         return problems;
     }
 
-    private List<String> problems(Connection transaction, Set<Moved> moved) throws SQLException {
+    /** Waking an instance discards the time that outages have added to its deadline, so a renamed step is not woken. */
+    private static void move(Connection transaction, Group group, Set<String> steps, Instant now) throws SQLException {
+        String step = steps.iterator().next();
+        if (steps.size() > 1 || step.isEmpty()) {
+            Sql.update(transaction, WAKE, now, group.saga(), group.status(), group.step());
+        } else if (!step.equals(group.step())) {
+            Sql.update(transaction, RENAME, step, group.saga(), group.status(), group.step());
+        }
+    }
+
+    /** @param steps collects the steps that this release derives from the states in each group; empty text for none */
+    private List<String> problems(Connection transaction, Map<Group, Set<String>> steps) throws SQLException {
         String exists = "select to_regclass('warren_sagas') is not null as exists";
         if (!Sql.select(transaction, exists, row -> row.flag("exists")).getFirst()) {
             return List.of();
@@ -67,7 +81,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                 while (rows.next()) {
                     var row = new Row(rows);
                     String saga = row.text("saga");
-                    problem(saga, row, moved).ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
+                    problem(saga, row, steps).ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
                 }
             }
         }
@@ -83,7 +97,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                 .toList();
     }
 
-    private Optional<String> problem(String saga, Row row, Set<Moved> moved) throws SQLException {
+    private Optional<String> problem(String saga, Row row, Map<Group, Set<String>> steps) throws SQLException {
         if (!programs.names().contains(saga)) {
             return Optional.of("would never end, because the service no longer has this saga."
                     + " Add it again, or call removedSaga(\"%s\") on the builder".formatted(saga));
@@ -91,9 +105,8 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         var program = programs.get(saga);
         var columns = SagaTable.columns(row);
         try {
-            if (!row.text("step").equals(program.step(program.read(columns)))) {
-                moved.add(new Moved(saga, row.text("status"), row.text("step")));
-            }
+            steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
+                    .add(Objects.requireNonNullElse(program.step(program.read(columns)), ""));
             program.requireNoLoss(columns);
             return Optional.empty();
         } catch (UnreadableStateException e) {

@@ -12,6 +12,7 @@ import dev.warren.saga.SagaModel;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -24,7 +25,7 @@ public record SagaEngine(Programs programs, Clock clock)
                 Effects<Command, SagaEngine.SagaEffect> {
 
     /** @param effect an effect of the saga's decider */
-    public record SagaEffect(SagaKey key, Object effect) {}
+    public record SagaEffect(SagaKey key, Object effect, Map<String, String> formerNames) {}
 
     /** @param event a {@link Routed.Event} */
     @Override
@@ -86,6 +87,7 @@ public record SagaEngine(Programs programs, Clock clock)
             return Decision.become(new StoredSaga(
                     stored.key(),
                     stored.state(),
+                    stored.formerNames(),
                     program.status(stored.state()),
                     program.step(stored.state()),
                     stored.since(),
@@ -118,11 +120,12 @@ public record SagaEngine(Programs programs, Clock clock)
                         program.status(it.state()),
                         program.step(it.state()),
                         program.actions(it));
+                StoredSaga next = next(key, stored, it.state(), entry);
                 yield Decision.Decided.of(
-                        next(key, stored, it.state(), entry),
+                        next,
                         it.published(),
                         it.effects().stream()
-                                .map(effect -> new SagaEffect(key, effect))
+                                .map(effect -> new SagaEffect(key, effect, next.formerNames()))
                                 .toList());
             }
         };
@@ -132,13 +135,14 @@ public record SagaEngine(Programs programs, Clock clock)
         var program = programs.get(key.saga());
         Instant deadline = program.deadline(state);
         if (before == null) {
-            return new StoredSaga(key, state, entry.status(), entry.step(), entry.at(), deadline, List.of(entry));
+            return new StoredSaga(key, state, Map.of(), entry.status(), entry.step(), entry.at(), deadline, List.of(entry));
         }
         boolean stays = before.status() == entry.status() && Objects.equals(before.step(), entry.step());
         boolean keepsDeadline = deadline != null && deadline.equals(program.deadline(before.state()));
         return new StoredSaga(
                 key,
                 state,
+                before.formerNames(),
                 entry.status(),
                 entry.step(),
                 stays ? before.since() : entry.at(),
@@ -149,7 +153,7 @@ public record SagaEngine(Programs programs, Clock clock)
     @Override
     public Command perform(SagaEffect effect) {
         return programs.get(effect.key().saga())
-                .perform(effect.key().key(), effect.effect(), clock.instant())
+                .perform(effect.key().key(), effect.effect(), effect.formerNames(), clock.instant())
                 .<Command>map(result -> new Command.SagaCommand(effect.key(), result))
                 .orElse(new Command.SagaCallSkipped(effect.key()));
     }

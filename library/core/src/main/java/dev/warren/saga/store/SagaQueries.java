@@ -41,7 +41,8 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
                 select count(*) as instances, min(deadline) as deadline from (
                     select deadline from warren_sagas
                     where saga = groups.saga and status = groups.status and step = groups.step
-                    order by since limit %s) as oldest) as counted""".formatted(WaitingSagas.MOST_COUNTED);
+                    order by since limit %s) as oldest) as counted
+            where groups.saga = any(?)""".formatted(WaitingSagas.MOST_COUNTED);
 
     private static final String MEMBERS = """
             select %s from warren_sagas where saga = ? and status = ? and step = ? and (since, key) > (?, ?)
@@ -63,7 +64,8 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
                         row.text("step"),
                         row.number("instances"),
                         row.time("since"),
-                        row.time("deadline")));
+                        row.time("deadline")),
+                new Sql.Values("text", programs.names().toArray()));
     }
 
     public List<WaitingSagas.Member> members(WaitingSagas group, WaitingSagas.@Nullable Member after, int limit)

@@ -60,8 +60,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                 subject = excluded.subject, data = excluded.data, progress = excluded.progress, trace = excluded.trace,
                 history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
 
-    private static final String DUE =
-            "select saga, key from warren_sagas where deadline <= ? and saga = any(?) order by deadline limit ?";
+    /** One index range per saga, because the expired deadlines of a removed saga stay in the index. */
+    private static final String DUE = """
+            select saga, key from unnest(?::text[]) as name, lateral (
+                select saga, key, deadline from warren_sagas
+                where saga = name and deadline <= ? order by deadline limit ?) as due
+            order by deadline limit ?""";
 
     private final Programs programs;
     private final SagaMeters meters;
@@ -91,8 +95,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         var program = programs.get(key.saga());
         Instant deadline = row.time("deadline");
         Object state;
+        Map<String, String> formerNames = Map.of();
         try {
-            state = program.read(columns(row));
+            Program.Columns columns = columns(row);
+            state = program.read(columns);
+            formerNames = program.formerNames(columns);
             Instant own = program.deadline(state);
             if (own != null && deadline != null && deadline.isAfter(own)) {
                 state = program.postpone(state, Duration.between(own, deadline));
@@ -103,6 +110,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         return new StoredSaga(
                 key,
                 state,
+                formerNames,
                 row.constant(SagaStatus.class, "status"),
                 row.text("step"),
                 row.time("since"),
@@ -148,7 +156,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     private List<@Nullable Object> values(Change<StoredSaga> change) {
         StoredSaga saga = change.after();
         var program = programs.get(saga.key().saga());
-        Program.Columns columns = program.write(saga.state());
+        Program.Columns columns = program.write(saga.state(), saga.formerNames());
         Object person = program.person(saga.state());
         return Arrays.<@Nullable Object>asList(
                 saga.key().saga(),
@@ -169,7 +177,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     public List<Command> due(Connection connection, Instant now, int limit) throws SQLException {
         meters.countParked(connection);
         var names = new Sql.Values("text", programs.names().toArray());
-        return Sql.select(connection, DUE, row -> new Command.SagaDeadline(key(row)), now, names, limit);
+        return Sql.select(connection, DUE, row -> new Command.SagaDeadline(key(row)), names, now, limit, limit);
     }
 
     @Override

@@ -25,7 +25,7 @@ final class StateFormat<T> {
         model.steps().forEach(step -> steps.put(step.name(), step));
     }
 
-    Program.Columns write(SagaState<T> state) {
+    Program.Columns write(SagaState<T> state, Map<String, String> formerNames) {
         ObjectNode progress = DataFormat.JSON
                 .createObjectNode()
                 .put("version", data.version())
@@ -35,14 +35,14 @@ final class StateFormat<T> {
         put(progress, "reason", state.reason());
         ObjectNode all = progress.putObject("steps");
         state.steps().forEach((name, step) -> {
-            ObjectNode node = all.putObject(name).put("status", step.status().name());
+            ObjectNode node = all.putObject(formerNames.getOrDefault(name, name)).put("status", step.status().name());
             put(node, "attempts", step.attempts());
             put(node, "succeeded", step.succeeded());
             put(node, "round", step.round());
             put(node, "compensations", step.compensations());
             put(node, "sent", step.sent());
             put(node, "due", step.due() == null ? null : step.due().toEpochMilli());
-            put(node, "reply", step.reply() == null ? null : data.write(step.reply()));
+            put(node, "reply", step.reply() == null ? null : data.toJson(step.reply()));
             put(node, "problem", step.problem());
         });
         return new Program.Columns(state.data() == null ? null : data.write(state.data()), progress.toString());
@@ -83,6 +83,20 @@ final class StateFormat<T> {
                 progress.path("reason").textValue(),
                 progress.path("ended").asBoolean(),
                 progress.path("sequence").asLong());
+    }
+
+    Map<String, String> formerNames(Program.Columns columns) {
+        if (model.renamedSteps().isEmpty()) {
+            return Map.of();
+        }
+        JsonNode stored = DataFormat.parse(columns.progress()).path("steps");
+        var names = new HashMap<String, String>();
+        model.renamedSteps().forEach((former, current) -> {
+            if (stored.has(former)) {
+                names.put(current, former);
+            }
+        });
+        return names;
     }
 
     private StepState read(Step<T> step, JsonNode node) {

@@ -124,8 +124,13 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     }
 
     @Override
-    public Columns write(SagaState<T> state) {
-        return format.write(state);
+    public Columns write(SagaState<T> state, Map<String, String> formerNames) {
+        return format.write(state, formerNames);
+    }
+
+    @Override
+    public Map<String, String> formerNames(Columns columns) {
+        return format.formerNames(columns);
     }
 
     @Override
@@ -139,12 +144,13 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     }
 
     @Override
-    public Optional<SagaInput> perform(String key, SagaCall call, Instant now) {
+    public Optional<SagaInput> perform(String key, SagaCall call, Map<String, String> formerNames, Instant now) {
         // A compensation is always worth making. An action after its timeout would only have to be undone.
         if (!call.isCompensation() && now.isAfter(call.timeout())) {
             return Optional.empty();
         }
-        String identity = "%s/%s/%s/%s".formatted(model.name(), call.step(), call.round(), key);
+        String step = formerNames.getOrDefault(call.step(), call.step());
+        String identity = model.name() + "/" + step + "/" + call.round() + "/" + key;
         String idempotencyKey = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
                 .toString();
         try {

@@ -6,6 +6,7 @@ import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code warren_sagas} during a transaction.
  *
  * @param state the state of the saga's decider, or an {@link UnreadableStateException}
+ * @param formerNames see {@link Program#formerNames}
  * @param deadline can be later than the state's own, after an outage
  * @param newHistory the entries that are not stored yet
  */
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record StoredSaga(
         SagaKey key,
         Object state,
+        Map<String, String> formerNames,
         SagaStatus status,
         @Nullable String step,
         Instant since,
