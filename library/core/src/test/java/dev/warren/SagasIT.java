@@ -279,7 +279,9 @@ class SagasIT {
         Warren first = workshop.start(trips(TRIP));
         start(first, TRIP, trip);
 
-        assertThat(workshop.start(service(noting("a")).removedSaga("trip")).sagas().waiting())
+        assertThat(workshop.start(service(noting("a")).removedSaga("trip"))
+                        .sagas()
+                        .waiting())
                 .isEmpty();
     }
 

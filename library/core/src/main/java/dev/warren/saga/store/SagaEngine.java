@@ -135,7 +135,8 @@ public record SagaEngine(Programs programs, Clock clock)
         var program = programs.get(key.saga());
         Instant deadline = program.deadline(state);
         if (before == null) {
-            return new StoredSaga(key, state, Map.of(), entry.status(), entry.step(), entry.at(), deadline, List.of(entry));
+            return new StoredSaga(
+                    key, state, Map.of(), entry.status(), entry.step(), entry.at(), deadline, List.of(entry));
         }
         boolean stays = before.status() == entry.status() && Objects.equals(before.step(), entry.step());
         boolean keepsDeadline = deadline != null && deadline.equals(program.deadline(before.state()));

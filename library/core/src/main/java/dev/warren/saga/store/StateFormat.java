@@ -35,7 +35,8 @@ final class StateFormat<T> {
         put(progress, "reason", state.reason());
         ObjectNode all = progress.putObject("steps");
         state.steps().forEach((name, step) -> {
-            ObjectNode node = all.putObject(formerNames.getOrDefault(name, name)).put("status", step.status().name());
+            ObjectNode node = all.putObject(formerNames.getOrDefault(name, name))
+                    .put("status", step.status().name());
             put(node, "attempts", step.attempts());
             put(node, "succeeded", step.succeeded());
             put(node, "round", step.round());
