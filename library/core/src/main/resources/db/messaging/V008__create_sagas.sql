@@ -8,20 +8,21 @@ create table warren_sagas (
     since      timestamptz not null,
     deadline   timestamptz,
     expires_at timestamptz,
-    subject    uuid not null,
+    -- Whose erasure deletes the instance; null if the key is that UUID.
+    subject    uuid,
     erased     boolean not null default false,
     data       json,
     progress   json not null,
     trace      text,
     -- One JSON array per line, so that appending needs no parsing.
     history    text not null,
-    primary key (saga, key)
+    primary key (key, saga)
 );
 create index warren_sagas_waiting on warren_sagas (saga, status, step, since, key) include (deadline)
     where step is not null;
 create index warren_sagas_by_deadline on warren_sagas (saga, deadline) where deadline is not null;
 create index warren_sagas_by_expiry on warren_sagas (expires_at) where expires_at is not null;
-create index warren_sagas_by_subject on warren_sagas (subject);
+create index warren_sagas_by_subject on warren_sagas (subject) where subject is not null;
 
 -- What operators did to sagas. It outlives the instances, so it has no foreign key.
 create table warren_saga_audit (

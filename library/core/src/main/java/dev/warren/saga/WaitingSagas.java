@@ -24,7 +24,7 @@ public record WaitingSagas(
         @Nullable Instant nextDeadline) {
 
     /** Counting stops here, so that the list stays fast with any number of instances. */
-    public static final int MOST_COUNTED = 100_000;
+    public static final int MOST_COUNTED = 10_000;
 
     /**
      * One of the waiting instances.

@@ -27,6 +27,8 @@ final class Preparation {
 
     private volatile @Nullable String trouble = "database migrations have not finished yet";
 
+    private volatile boolean checking;
+
     Preparation(Migrations migrations) {
         this.migrations = migrations;
     }
@@ -43,7 +45,7 @@ final class Preparation {
     }
 
     boolean isUnderway() {
-        return migrations.underway().isPresent();
+        return checking || migrations.underway().isPresent();
     }
 
     /** Returns the reasons for which the service must not start on these tables. */
@@ -56,7 +58,7 @@ final class Preparation {
         do {
             try {
                 migrations.run();
-                List<String> problems = check.problems();
+                List<String> problems = problems(check);
                 if (problems.isEmpty()) {
                     trouble = null;
                     return;
@@ -78,6 +80,16 @@ final class Preparation {
             }
         } while (!stopping.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS));
         throw new InterruptedException("The service stopped before the database was ready");
+    }
+
+    /** The check reads every active saga, so like a migration it is not limited by the startup timeout. */
+    private List<String> problems(Check check) throws SQLException {
+        checking = !refused.isDone();
+        try {
+            return check.problems();
+        } finally {
+            checking = false;
+        }
     }
 
     private static String firstLine(Throwable e) {

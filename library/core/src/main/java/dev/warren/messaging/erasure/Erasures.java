@@ -54,7 +54,7 @@ public record Erasures(Privacy privacy) {
     private static final String EXPIRE_SAGAS = """
             with expired as (
                 update warren_sagas set erased = true, expires_at = case when step is null then ?::timestamptz end
-                where subject = any(?) returning saga, key)
+                where subject = any(?) or key = any(?::uuid[]::text[]) returning saga, key)
             update warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
 
     private static final String NOT_KEPT = """
@@ -70,7 +70,7 @@ public record Erasures(Privacy privacy) {
         var impersonal = new Sql.Values("text", privacy.impersonal().toArray());
         Sql.update(transaction, REMEMBER, now, ids);
         Sql.update(transaction, FORGET, ids, impersonal, privacy.erasedBy().orElseThrow(), now);
-        Sql.update(transaction, EXPIRE_SAGAS, now, ids);
+        Sql.update(transaction, EXPIRE_SAGAS, now, ids, ids);
     }
 
     /**

@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import com.fasterxml.jackson.core.JsonGenerator;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -17,7 +20,7 @@ import java.util.function.Consumer;
 record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consumer<ObjectNode>> migrations) {
 
     /** Keeps decimals exactly as they are written. */
-    static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
@@ -107,6 +110,20 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
                         .formatted(field.getKey(), type.getName(), ADVICE));
             }
         }
+    }
+
+    interface Content {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    static String generate(Content content) {
+        var text = new StringWriter(256);
+        try (var json = JSON.getFactory().createGenerator(text)) {
+            content.write(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     static JsonNode parse(String json) {

@@ -61,7 +61,7 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
     }
 
     @Override
-    public Columns write(S state, Map<String, String> formerNames) {
+    public Columns write(@Nullable S before, S state, Map<String, String> formerNames) {
         return new Columns(format.write(state), "{\"version\":" + format.version() + "}");
     }
 

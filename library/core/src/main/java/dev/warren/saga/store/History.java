@@ -16,18 +16,21 @@ final class History {
     private History() {}
 
     static String write(List<SagaInstance.HistoryEntry> entries) {
-        var text = new StringBuilder();
-        for (var entry : entries) {
-            var line = DataFormat.JSON
-                    .createArrayNode()
-                    .add(entry.at().toEpochMilli())
-                    .add(entry.input())
-                    .add(entry.status().name())
-                    .add(entry.step());
-            entry.actions().forEach(line::add);
-            text.append('\n').append(line);
-        }
-        return text.toString();
+        return DataFormat.generate(json -> {
+            json.setRootValueSeparator(null);
+            for (var entry : entries) {
+                json.writeRaw('\n');
+                json.writeStartArray();
+                json.writeNumber(entry.at().toEpochMilli());
+                json.writeString(entry.input());
+                json.writeString(entry.status().name());
+                json.writeString(entry.step());
+                for (String action : entry.actions()) {
+                    json.writeString(action);
+                }
+                json.writeEndArray();
+            }
+        });
     }
 
     static List<SagaInstance.HistoryEntry> read(String text) {

@@ -58,8 +58,11 @@ public interface Program<S, I, F> {
 
     Duration retention();
 
-    /** @param formerNames see {@link #formerNames} */
-    Columns write(S state, Map<String, String> formerNames);
+    /**
+     * @param before the stored state, or null; the data is left out if it has not changed
+     * @param formerNames see {@link #formerNames}
+     */
+    Columns write(@Nullable S before, S state, Map<String, String> formerNames);
 
     /** @throws UnreadableStateException if this release cannot read the columns */
     S read(Columns columns);

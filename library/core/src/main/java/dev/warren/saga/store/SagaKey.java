@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import org.jspecify.annotations.Nullable;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.events.EventScope;
@@ -27,8 +28,12 @@ public record SagaKey(String saga, String key) implements Comparable<SagaKey>, E
         return "/" + saga + "/" + key;
     }
 
-    /** Returns the id that an event has as its subject if it is about this key. */
-    UUID subject() {
-        return Subjects.id(ID.matcher(key).matches() ? UUID.fromString(key) : key);
+    /** Returns the column {@code subject}: null if the person is this key and a UUID, which the primary key finds. */
+    @Nullable
+    UUID subjectColumn(@Nullable Object person) {
+        if (person == null) {
+            return ID.matcher(key).matches() ? null : Subjects.id(key);
+        }
+        return person instanceof UUID && key.equals(person.toString()) ? null : Subjects.id(person);
     }
 }

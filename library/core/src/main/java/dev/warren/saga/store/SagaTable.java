@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import java.util.function.Function;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.States;
@@ -45,19 +46,21 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     private static final String INSERT = """
             insert into warren_sagas (
                 saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)
-            select saga, key, status, step, since::timestamptz, deadline::timestamptz, expires_at::timestamptz,
+            select saga, key, status, step, %1$s * since, %1$s * deadline, %1$s * expires_at,
                 subject::uuid, data::json, progress::json, trace, history
-            from unnest(%s) as new (
-                saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)""".formatted(String.join(", ", Collections.nCopies(12, "?::text[]")));
+            from unnest(?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[],
+                        ?::text[], ?::text[], ?::text[], ?::text[], ?::text[])
+                as new (saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)""".formatted("timestamptz 'epoch' + interval '1 millisecond'");
 
     /** The rows exist and are locked, so this is an update that always uses the primary key. */
     private static final String UPDATE = INSERT + """
 
-            on conflict (saga, key) do update set
+            on conflict (key, saga) do update set
                 status = excluded.status, step = excluded.step, since = excluded.since, deadline = excluded.deadline,
                 expires_at = case when warren_sagas.erased and excluded.expires_at is not null
                     then excluded.since else excluded.expires_at end,
-                subject = excluded.subject, data = excluded.data, progress = excluded.progress, trace = excluded.trace,
+                subject = excluded.subject, data = coalesce(excluded.data, warren_sagas.data),
+                progress = excluded.progress, trace = excluded.trace,
                 history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
 
     /** One index range per saga, because the expired deadlines of a removed saga stay in the index. */
@@ -142,35 +145,55 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         if (changes.isEmpty()) {
             return 0;
         }
-        var rows = changes.stream().map(this::values).toList();
-        Object[] arrays = IntStream.range(0, rows.getFirst().size())
-                .mapToObj(column -> new Sql.Values(
-                        "text",
-                        rows.stream()
-                                .map(row -> Objects.toString(row.get(column), null))
-                                .toArray(String[]::new)))
-                .toArray();
-        return Sql.update(transaction, sql, arrays);
+        var sagas = changes.stream().map(Change::after).toList();
+        var columns = changes.stream().map(this::columns).toList();
+        return Sql.update(
+                transaction,
+                sql,
+                texts(sagas, it -> it.key().saga()),
+                texts(sagas, it -> it.key().key()),
+                texts(sagas, StoredSaga::status),
+                texts(sagas, StoredSaga::step),
+                times(sagas, StoredSaga::since),
+                times(sagas, StoredSaga::deadline),
+                times(sagas, it -> it.status().isActive() ? null : it.since().plus(program(it).retention())),
+                texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
+                texts(columns, Program.Columns::data),
+                texts(columns, Program.Columns::progress),
+                texts(changes, Change::step),
+                texts(sagas, it -> History.write(it.newHistory())));
     }
 
-    private List<@Nullable Object> values(Change<StoredSaga> change) {
+    private Program<Object, Object, Object> program(StoredSaga saga) {
+        return programs.get(saga.key().saga());
+    }
+
+    private Program.Columns columns(Change<StoredSaga> change) {
         StoredSaga saga = change.after();
-        var program = programs.get(saga.key().saga());
-        Program.Columns columns = program.write(saga.state(), saga.formerNames());
-        Object person = program.person(saga.state());
-        return Arrays.<@Nullable Object>asList(
-                saga.key().saga(),
-                saga.key().key(),
-                saga.status(),
-                saga.step(),
-                saga.since(),
-                saga.deadline(),
-                saga.status().isActive() ? null : saga.since().plus(program.retention()),
-                person == null ? saga.key().subject() : Subjects.id(person),
-                columns.data(),
-                columns.progress(),
-                change.step(),
-                History.write(saga.newHistory()));
+        return program(saga).write(change.before() == null ? null : change.before().state(), saga.state(), saga.formerNames());
+    }
+
+    private static <T> Sql.Values texts(List<T> rows, Function<T, ? extends @Nullable Object> value) {
+        var texts = new String[rows.size()];
+        for (int i = 0; i < texts.length; i++) {
+            Object next = value.apply(rows.get(i));
+            if (next != null) {
+                texts[i] = next.toString();
+            }
+        }
+        return new Sql.Values("text", texts);
+    }
+
+    /** Milliseconds, because formatting and parsing times as text is a large part of the cost of a row. */
+    private static Sql.Values times(List<StoredSaga> rows, Function<StoredSaga, @Nullable Instant> value) {
+        var millis = new Long[rows.size()];
+        for (int i = 0; i < millis.length; i++) {
+            Instant time = value.apply(rows.get(i));
+            if (time != null) {
+                millis[i] = time.toEpochMilli();
+            }
+        }
+        return new Sql.Values("int8", millis);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.warren.saga.store;
 
+import java.io.IOException;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.saga.SagaModel;
@@ -25,37 +27,48 @@ final class StateFormat<T> {
         model.steps().forEach(step -> steps.put(step.name(), step));
     }
 
-    Program.Columns write(SagaState<T> state, Map<String, String> formerNames) {
-        ObjectNode progress = DataFormat.JSON
-                .createObjectNode()
-                .put("version", data.version())
-                .put("status", state.status().name())
-                .put("sequence", state.sequence());
-        put(progress, "ended", state.ended());
-        put(progress, "reason", state.reason());
-        ObjectNode all = progress.putObject("steps");
-        state.steps().forEach((name, step) -> {
-            ObjectNode node = all.putObject(formerNames.getOrDefault(name, name))
-                    .put("status", step.status().name());
-            put(node, "attempts", step.attempts());
-            put(node, "succeeded", step.succeeded());
-            put(node, "round", step.round());
-            put(node, "compensations", step.compensations());
-            put(node, "sent", step.sent());
-            put(node, "due", step.due() == null ? null : step.due().toEpochMilli());
-            put(node, "reply", step.reply() == null ? null : data.toJson(step.reply()));
-            put(node, "problem", step.problem());
+    @SuppressWarnings("ReferenceEquality") // equals may ignore fields, as that of an entity does
+    Program.Columns write(@Nullable SagaState<T> before, SagaState<T> state, Map<String, String> formerNames) {
+        T value = state.data();
+        boolean isStored = before != null && before.data() == value && data.version() == 1;
+        String progress = DataFormat.generate(json -> {
+            json.writeStartObject();
+            json.writeNumberField("version", data.version());
+            put(json, "status", state.status().name());
+            put(json, "sequence", state.sequence());
+            put(json, "ended", state.ended());
+            put(json, "reason", state.reason());
+            json.writeObjectFieldStart("steps");
+            for (var step : state.steps().entrySet()) {
+                json.writeObjectFieldStart(formerNames.getOrDefault(step.getKey(), step.getKey()));
+                write(json, step.getValue());
+                json.writeEndObject();
+            }
+            json.writeEndObject();
+            json.writeEndObject();
         });
-        return new Program.Columns(state.data() == null ? null : data.write(state.data()), progress.toString());
+        return new Program.Columns(value == null || isStored ? null : data.write(value), progress);
     }
 
-    private static void put(ObjectNode node, String field, @Nullable Object value) {
+    private void write(JsonGenerator json, StepState step) throws IOException {
+        put(json, "status", step.status().name());
+        put(json, "attempts", step.attempts());
+        put(json, "succeeded", step.succeeded());
+        put(json, "round", step.round());
+        put(json, "compensations", step.compensations());
+        put(json, "sent", step.sent());
+        put(json, "due", step.due() == null ? null : step.due().toEpochMilli());
+        put(json, "reply", step.reply() == null ? null : data.toJson(step.reply()));
+        put(json, "problem", step.problem());
+    }
+
+    private static void put(JsonGenerator json, String field, @Nullable Object value) throws IOException {
         if (value instanceof String text) {
-            node.put(field, text);
+            json.writeStringField(field, text);
         } else if (value instanceof Number number && number.longValue() != 0) {
-            node.put(field, number.longValue());
+            json.writeNumberField(field, number.longValue());
         } else if (Boolean.TRUE.equals(value)) {
-            node.put(field, true);
+            json.writeBooleanField(field, true);
         }
     }
 

@@ -124,8 +124,8 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     }
 
     @Override
-    public Columns write(SagaState<T> state, Map<String, String> formerNames) {
-        return format.write(state, formerNames);
+    public Columns write(@Nullable SagaState<T> before, SagaState<T> state, Map<String, String> formerNames) {
+        return format.write(before, state, formerNames);
     }
 
     @Override
