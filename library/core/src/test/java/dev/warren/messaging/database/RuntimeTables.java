@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.TestDatabase;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -24,6 +25,7 @@ public final class RuntimeTables implements AutoCloseable {
         Flyway.configure()
                 .dataSource(owners)
                 .locations("classpath:db/messaging")
+                .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                 .load()
                 .migrate();
     }
