@@ -1,5 +1,6 @@
 package dev.warren;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Commands;
@@ -64,6 +65,7 @@ public final class Warren implements AutoCloseable {
     private final Description service;
     private final Messaging.Infrastructure infrastructure;
     private @Nullable Requests requests;
+    private volatile @Nullable Operations operations;
 
     /** @param ownsEngine false if a framework has created the engine and closes it */
     Warren(Description service, Messaging messaging, boolean ownsEngine) {
@@ -395,6 +397,15 @@ public final class Warren implements AutoCloseable {
         return messaging.deadLetters().orElseThrow();
     }
 
+    /** Returns what the console needs beyond the stable API. Its statistics count from the first call. */
+    @API(status = INTERNAL)
+    public synchronized Operations operations() {
+        if (operations == null) {
+            operations = new Operations(service, messaging, definitions);
+        }
+        return operations;
+    }
+
     /**
      * Returns the health of this instance by component, such as {@code database}, {@code broker} and {@code consuming}.
      * A healthy component has the value {@code up} or {@code yes}; other text describes its state or problem. Some
@@ -430,6 +441,9 @@ public final class Warren implements AutoCloseable {
         // First, because handlers publish.
         if (messaging.handlers().isPresent()) {
             messaging.handlers().get().close();
+        }
+        if (operations != null) {
+            operations.deadLetterGroups().close();
         }
         repeats.close();
         commits.close();

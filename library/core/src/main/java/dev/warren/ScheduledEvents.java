@@ -1,0 +1,93 @@
+package dev.warren;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.outbox.WireProperties;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the messages in the outbox that are not due yet. All methods block on the database. Thread-safe. */
+@API(status = INTERNAL)
+public final class ScheduledEvents {
+
+    /** A retry is addressed to the service's own exchange, and a recurring event has a name-based id (version 3). */
+    private static final String KIND = """
+            case when exchange = ? then 'RETRY'
+                 when get_byte(uuid_send(id), 6) >> 4 = 3 then 'RECURRING' else 'DELAYED' end""";
+
+    /** {@code claimed_at} precedes the due time by a fixed amount, and has an index. */
+    private static final String PAGE = """
+            select id, properties, said_at, claimed_at from outbox
+            where said_at > ? and %s = ? and claimed_at >= ? and (claimed_at, id) > (?, ?)
+            order by claimed_at, id limit ?""".formatted(KIND);
+
+    private static final String CANCEL = "delete from outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
+
+    public enum Kind {
+        DELAYED,
+        RECURRING,
+        /** A failed or postponed message that waits for its next attempt. */
+        RETRY
+    }
+
+    /** A place in the list. */
+    public record Position(Instant time, UUID id) {
+
+        public static final Position START = new Position(Instant.EPOCH, new UUID(0, 0));
+    }
+
+    /** @param name of a recurring event, or null */
+    public record Entry(
+            UUID id, @Nullable String type, @Nullable String name, Instant due, Position position) {}
+
+    private final Participant service;
+    private final DataSource database;
+    private final Clock clock;
+
+    ScheduledEvents(Participant service, DataSource database, Clock clock) {
+        this.service = service;
+        this.database = database;
+        this.clock = clock;
+    }
+
+    /** Returns one page, starting with the message that is due first. */
+    public List<Entry> list(Kind kind, Position after, int limit) throws SQLException {
+        return Sql.select(
+                database,
+                PAGE,
+                ScheduledEvents::entry,
+                clock.instant(),
+                service.ownExchange(),
+                kind,
+                after.time(),
+                after.time(),
+                after.id(),
+                limit);
+    }
+
+    /** Cancels a delayed event. Returns false for one that is due, for a retry and for a recurring event. */
+    public boolean cancel(Connection transaction, UUID id) throws SQLException {
+        return Sql.update(transaction, CANCEL, id, clock.instant(), service.ownExchange()) == 1;
+    }
+
+    private static Entry entry(Row row) throws SQLException {
+        var properties = WireProperties.read(row.bytes("properties"));
+        return new Entry(
+                row.id("id"),
+                properties.getType(),
+                Headers.text(properties, "warren-repeat"),
+                row.time("said_at"),
+                new Position(row.time("claimed_at"), row.id("id")));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.warren;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the meters of this instance. Never blocks on the database or the broker. Thread-safe. */
+@API(status = INTERNAL)
+public final class Statistics {
+
+    /** The counts of messages only grow, so that a reader can compute rates from two readings. */
+    public record Totals(long handled, long retried, long parked, long parkedSagas) {}
+
+    /** @param messages ready for delivery, or null if the broker cannot be asked */
+    public record Queue(String name, @Nullable Long messages) {}
+
+    /**
+     * @param failures calls that counted as a failed attempt
+     * @param maxMillis the longest call of about the last two minutes
+     */
+    public record Handler(
+            String name,
+            List<String> types,
+            String queue,
+            boolean transactional,
+            int concurrency,
+            long calls,
+            long failures,
+            double totalMillis,
+            double maxMillis) {}
+
+    private final Participant service;
+    private final List<HandlerDefinition> handlers;
+    private final MeterRegistry meters;
+
+    Statistics(Participant service, List<HandlerDefinition> handlers, MeterRegistry registry) {
+        this.service = service;
+        this.handlers = handlers;
+        if (registry instanceof CompositeMeterRegistry composite) {
+            // The application may have no registry, or one that resets its counters at each export.
+            meters = new SimpleMeterRegistry();
+            composite.add(meters);
+        } else {
+            meters = registry;
+        }
+    }
+
+    public Totals totals() {
+        double parkedSagas = meters.find("warren.sagas.parked").gauges().stream()
+                .mapToDouble(Gauge::value)
+                .sum();
+        return new Totals(
+                count("warren.messages.handled"),
+                count("warren.messages.retried"),
+                count("warren.messages.parked"),
+                (long) parkedSagas);
+    }
+
+    public List<Queue> queues() {
+        return meters.find("warren.queue.messages").gauges().stream()
+                .map(gauge -> {
+                    double messages = gauge.value();
+                    return new Queue(
+                            Objects.requireNonNull(gauge.getId().getTag("queue")),
+                            Double.isNaN(messages) ? null : Long.valueOf((long) messages));
+                })
+                .sorted(Comparator.comparing(Queue::name))
+                .toList();
+    }
+
+    public List<Handler> handlers() {
+        return handlers.stream()
+                .collect(Collectors.groupingBy(HandlerDefinition::name, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(this::handler)
+                .toList();
+    }
+
+    /** @param definitions one for each event type of the handler */
+    private Handler handler(List<HandlerDefinition> definitions) {
+        HandlerDefinition first = definitions.getFirst();
+        var duration = meters.get("warren.handler.duration")
+                .tag("handler", first.name())
+                .timer();
+        return new Handler(
+                first.name(),
+                definitions.stream().map(HandlerDefinition::type).sorted().toList(),
+                first.queue(service),
+                first.execution().transactional(),
+                first.execution().concurrency(),
+                duration.count(),
+                count("warren.handler.failures", "handler", first.name()),
+                duration.totalTime(MILLISECONDS),
+                duration.max(MILLISECONDS));
+    }
+
+    private long count(String name, String... tags) {
+        return (long) meters.find(name).tags(tags).counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+}
