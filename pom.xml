@@ -35,6 +35,7 @@
         <module>library/micronaut</module>
         <module>library/micronaut-starter</module>
         <module>library/spring-boot</module>
+        <module>library/console</module>
         <module>library/micronaut-http</module>
         <module>library/extras</module>
         <module>library/extras/streams</module>
@@ -385,6 +386,11 @@
             <dependency>
                 <groupId>dev.warren</groupId>
                 <artifactId>warren-spring-boot</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
+                <artifactId>warren-console</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

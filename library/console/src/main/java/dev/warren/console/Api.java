@@ -1,0 +1,98 @@
+package dev.warren.console;
+
+import dev.warren.Warren;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.deadletters.RefusedException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes the calls of the JSON API. Every route that changes something, or runs a handler, is a POST. */
+final class Api {
+
+    private static final Logger log = LoggerFactory.getLogger(Api.class);
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private final Supplier<Warren> service;
+    private final Map<String, Call.Route> routes = new HashMap<>();
+
+    Api(Supplier<Warren> service) {
+        this.service = service;
+        routes.putAll(ServiceRoutes.ALL);
+        routes.putAll(DeadLetterRoutes.ALL);
+        routes.putAll(SagaRoutes.ALL);
+        routes.putAll(EventRoutes.ALL);
+    }
+
+    private record Session(String service, String user, boolean mayChange, Map<String, String> csrfHeaders) {}
+
+    ConsoleResponse call(ConsoleRequest request, String path, Access.Operator operator) {
+        var id = ID.matcher(path);
+        String name = request.method() + " " + id.replaceFirst("{id}");
+        Warren warren = warren();
+        if (name.equals("GET session")) {
+            return Json.response(
+                    200,
+                    new Session(
+                            warren.operations().service(),
+                            operator.name(),
+                            operator.mayChange(),
+                            request.csrfHeaders()));
+        }
+        Call.Route route = routes.get(name);
+        if (route == null) {
+            throw Problem.notFound("The console's API has no route " + name);
+        }
+        Parameters parameters = Parameters.of(request);
+        if (id.reset().find()) {
+            parameters.values().put("id", id.group());
+        }
+        if (!name.equals(ServiceRoutes.OVERVIEW)) {
+            requireDatabase(warren);
+        }
+        return answer(name, route, new Call(warren, parameters, operator.name()));
+    }
+
+    private Warren warren() {
+        try {
+            return service.get();
+        } catch (IllegalStateException e) {
+            throw new Problem(503, "NOT_STARTED", Failures.inWords(e));
+        }
+    }
+
+    /** Otherwise each refresh of the page would hold a thread until the connection pool gives up. */
+    private static void requireDatabase(Warren warren) {
+        Object database = warren.health().get("database");
+        if (!"up".equals(database)) {
+            throw new Problem(503, "DATABASE_UNAVAILABLE", "This requires the database. Its state is: " + database);
+        }
+    }
+
+    private static ConsoleResponse answer(String name, Call.Route route, Call call) {
+        try {
+            return Json.response(200, route.answer(call));
+        } catch (RefusedException e) {
+            throw switch (e.reason()) {
+                case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));
+                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, REDRIVE_RUNNING ->
+                    new Problem(409, e.reason().name(), Failures.inWords(e));
+            };
+        } catch (SQLException e) {
+            log.warn("The console's call {} failed: {}", name, Failures.reason(e));
+            throw new Problem(503, "DATABASE_UNAVAILABLE", "The database call failed: " + Failures.reason(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Problem(503, "STOPPING", "The service is stopping. Try another instance");
+        } catch (Problem e) {
+            throw e;
+        } catch (RuntimeException e) {
+            log.error("The console's call {} failed", name, e);
+            throw new Problem(500, "INTERNAL_ERROR", "The call failed. The service's log has the details");
+        }
+    }
+}

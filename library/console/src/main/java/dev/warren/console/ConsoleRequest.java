@@ -1,0 +1,50 @@
+package dev.warren.console;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP request, as an adapter presents it to the console. */
+@API(status = INTERNAL)
+public interface ConsoleRequest {
+
+    /** A user whom the application has authenticated. */
+    record User(String name, Predicate<String> hasRole) {}
+
+    String method();
+
+    /** Returns the path at which the console is mounted, such as {@code /warren}. */
+    String mountPath();
+
+    /** Returns the rest of the path: empty, or starting with a slash. */
+    String path();
+
+    /** Returns the query, still percent-encoded. */
+    @Nullable
+    String query();
+
+    /** Returns a header as it arrived, before a framework has applied or removed forwarding headers. */
+    @Nullable
+    String header(String name);
+
+    InputStream body() throws IOException;
+
+    /**
+     * Returns whether both ends of the connection are loopback addresses and the server knows of no proxy. HTTP/1.0
+     * counts as a proxy, because some proxies use it by default and add no header.
+     */
+    boolean isLocalConnection();
+
+    @Nullable
+    User user();
+
+    /** Returns the headers that the application's own protection against cross-site requests expects with a change. */
+    default Map<String, String> csrfHeaders() {
+        return Map.of();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.warren.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.deadletters.Audit;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.retry.FailedMessages;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dead letter with its message and history.
+ *
+ * @param failures the latest failed attempts, each as its time and reason
+ * @param body null if it is not text; it is then in {@code bodyBase64}
+ * @param truncated whether only the first part of the body is shown
+ */
+record DeadLetterView(
+        UUID id,
+        String messageId,
+        @Nullable String type,
+        String reason,
+        String handler,
+        long attempts,
+        Instant firstFailedAt,
+        Instant lastFailedAt,
+        DeadLetter.Status status,
+        int version,
+        @Nullable String contentType,
+        @Nullable String correlationId,
+        @Nullable String stackTrace,
+        List<String> failures,
+        Map<String, String> headers,
+        @Nullable String body,
+        @Nullable String bodyBase64,
+        long bodySize,
+        boolean truncated,
+        List<Action> auditLog) {
+
+    record Action(
+            Instant at,
+            Audit.Action action,
+            String actor,
+            @Nullable String note) {}
+
+    static DeadLetterView of(DeadLetter stored, List<Audit.Entry> auditLog) {
+        DeadLetter letter = stored.readable();
+        Map<String, Object> received = Headers.of(letter.properties());
+        var headers = new TreeMap<String, String>();
+        received.forEach((name, value) -> headers.put(name, String.valueOf(value)));
+        headers.remove(FailedMessages.STACK_TRACE);
+        headers.remove(FailedMessages.HISTORY);
+        boolean truncated = letter.body().length < letter.bodySize()
+                || MessageSize.wholeBody(letter.properties()).isPresent();
+        String text = text(letter.body(), truncated);
+        return new DeadLetterView(
+                letter.id(),
+                letter.messageId(),
+                letter.type(),
+                letter.reason(),
+                letter.handler(),
+                letter.attempts(),
+                letter.firstFailedAt(),
+                letter.lastFailedAt(),
+                letter.status(),
+                letter.version(),
+                letter.properties().getContentType(),
+                letter.properties().getCorrelationId(),
+                letter.stackTrace().orElse(null),
+                received.get(FailedMessages.HISTORY) instanceof List<?> history
+                        ? history.stream().map(String::valueOf).toList()
+                        : List.of(),
+                headers,
+                text,
+                text == null ? Base64.getEncoder().encodeToString(letter.body()) : null,
+                letter.bodySize(),
+                truncated,
+                auditLog.stream()
+                        .map(it -> new Action(it.at(), it.action(), it.actor(), it.note()))
+                        .toList());
+    }
+
+    /** A truncated body may end within a character. */
+    private static @Nullable String text(byte[] body, boolean truncated) {
+        var characters = CharBuffer.allocate(body.length);
+        var result = UTF_8.newDecoder().decode(ByteBuffer.wrap(body), characters, !truncated);
+        return result.isError() ? null : characters.flip().toString();
+    }
+}

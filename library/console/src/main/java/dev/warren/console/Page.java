@@ -1,0 +1,16 @@
+package dev.warren.console;
+
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** @param nextCursor the parameter {@code cursor} for the next page, or null on the last page */
+record Page<T>(List<T> items, @Nullable String nextCursor) {
+
+    /** @param rows up to one more than the limit, which shows that there is a next page */
+    static <T> Page<T> of(List<T> rows, int limit, Function<T, ?> cursorAfter) {
+        return rows.size() > limit
+                ? new Page<>(rows.subList(0, limit), String.valueOf(cursorAfter.apply(rows.get(limit - 1))))
+                : new Page<>(rows, null);
+    }
+}

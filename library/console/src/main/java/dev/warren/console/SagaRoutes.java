@@ -1,0 +1,173 @@
+package dev.warren.console;
+
+import dev.warren.Sagas;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Failures;
+import dev.warren.saga.SagaForecast;
+import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
+import dev.warren.saga.WaitingSagas;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/** The routes for sagas. */
+final class SagaRoutes {
+
+    static final Map<String, Call.Route> ALL = Map.of(
+            "GET sagas",
+            SagaRoutes::sagas,
+            "GET sagas/waiting",
+            SagaRoutes::waiting,
+            "GET sagas/forecast",
+            call -> call.warren().sagas().forecast(group(call)),
+            "GET sagas/instance",
+            SagaRoutes::instance,
+            "POST sagas/retry",
+            action((sagas, saga, key, given, actor) -> sagas.retry(saga, key, given.text("step"), actor)),
+            "POST sagas/cancel",
+            action((sagas, saga, key, given, actor) -> sagas.cancel(saga, key, given.text("reason"), actor)),
+            "POST sagas/mark-compensated",
+            action((sagas, saga, key, given, actor) ->
+                    sagas.markCompensated(saga, key, given.text("step"), given.text("reason"), actor)));
+
+    private interface Action {
+        void perform(Sagas sagas, String saga, String key, Parameters given, String actor) throws SQLException;
+    }
+
+    /** @param stages empty for a hand-written decider; the steps of one stage run in parallel */
+    private record SagaView(String name, List<List<StepView>> stages, List<WaitingSagas> waiting) {}
+
+    private record StepView(
+            String name, @Nullable String action, @Nullable String compensation) {}
+
+    /** @param steps without the replies that they hold, which are the application's own objects */
+    private record InstanceView(
+            String saga,
+            String key,
+            SagaStatus status,
+            Instant since,
+            @Nullable Instant deadline,
+            @Nullable String data,
+            @Nullable String reason,
+            List<Progress> steps,
+            List<SagaInstance.HistoryEntry> history,
+            List<SagaInstance.AuditEntry> auditLog,
+            SagaForecast forecast) {}
+
+    private record Progress(
+            String name,
+            StepState.Status status,
+            int attempts,
+            @Nullable String problem) {
+
+        static Progress of(Map.Entry<String, StepState> step) {
+            StepState state = step.getValue();
+            return new Progress(step.getKey(), state.status(), state.attempts(), state.problem());
+        }
+    }
+
+    private SagaRoutes() {}
+
+    private static List<SagaView> sagas(Call call) throws SQLException {
+        List<WaitingSagas> waiting = call.warren().sagas().waiting();
+        return call.warren().sagas().names().stream()
+                .map(name -> new SagaView(
+                        name,
+                        call.operations()
+                                .sagaModel(name)
+                                .map(SagaRoutes::stages)
+                                .orElse(List.of()),
+                        waiting.stream().filter(it -> it.saga().equals(name)).toList()))
+                .toList();
+    }
+
+    private static List<List<StepView>> stages(SagaModel<?> model) {
+        return model.stages().stream()
+                .map(stage -> stage.stream().map(SagaRoutes::step).toList())
+                .toList();
+    }
+
+    private static StepView step(Step<?> step) {
+        var compensation = step.compensation();
+        return new StepView(
+                step.name(), describe(step.action()), compensation == null ? null : describe(compensation.action()));
+    }
+
+    private static @Nullable String describe(Step.@Nullable Action<?> action) {
+        return action == null ? null : (action instanceof Step.Call<?> ? "call " : "publish ") + action.label();
+    }
+
+    private static Page<WaitingSagas.Member> waiting(Call call) throws SQLException {
+        int limit = call.parameters().limit();
+        var after = call.parameters().parsed("cursor", "the nextCursor of a page", cursor -> {
+            String[] parts = cursor.split(" ", 2);
+            return new WaitingSagas.Member(parts[1], Instant.parse(parts[0]), null);
+        });
+        var rows = call.warren().sagas().list(group(call), after.orElse(null), limit + 1);
+        return Page.of(rows, limit, last -> last.since() + " " + last.key());
+    }
+
+    /** The queries read only the saga, status and step of a group. */
+    private static WaitingSagas group(Call call) {
+        var status = Parameters.required("status", call.parameters().constant("status", SagaStatus.class));
+        return new WaitingSagas(saga(call), status, call.parameters().text("step"), 0, Instant.EPOCH, null);
+    }
+
+    private static InstanceView instance(Call call) throws SQLException {
+        String saga = saga(call);
+        String key = key(call);
+        SagaInstance it = call.warren()
+                .sagas()
+                .find(saga, key)
+                .orElseThrow(() -> Problem.notFound("Saga %s has no instance with the key %s".formatted(saga, key)));
+        return new InstanceView(
+                it.saga(),
+                it.key(),
+                it.status(),
+                it.since(),
+                it.deadline(),
+                it.data(),
+                it.reason(),
+                it.steps().entrySet().stream().map(Progress::of).toList(),
+                it.history(),
+                it.auditLog(),
+                it.forecast());
+    }
+
+    private static Call.Route action(Action action) {
+        return call -> {
+            try {
+                action.perform(call.warren().sagas(), saga(call), key(call), call.parameters(), call.actor());
+                return Call.DONE;
+            } catch (NoSuchElementException e) {
+                throw Problem.notFound(Failures.inWords(e));
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                throw new Problem(409, "NOT_APPLICABLE", Failures.inWords(e));
+            }
+        };
+    }
+
+    private static String saga(Call call) {
+        String saga = call.parameters().text("saga");
+        var names = call.warren().sagas().names();
+        if (!names.contains(saga)) {
+            throw Problem.notFound("There is no saga %s; the sagas are %s".formatted(saga, names));
+        }
+        return saga;
+    }
+
+    private static String key(Call call) {
+        try {
+            return SagaModel.keyText(saga(call), call.parameters().text("key"));
+        } catch (NonRetryableException e) {
+            throw Problem.invalid(Failures.inWords(e));
+        }
+    }
+}

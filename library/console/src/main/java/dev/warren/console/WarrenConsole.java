@@ -1,0 +1,117 @@
+package dev.warren.console;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
+import com.sun.net.httpserver.HttpHandler;
+import dev.warren.Warren;
+import java.io.IOException;
+import java.security.Principal;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * A web page on which operators inspect and repair a service. Immutable and thread-safe.
+ *
+ * {@snippet :
+ * ConsoleServer console = WarrenConsole.of(warren).listen(8000); // http://localhost:8000/
+ * }
+ *
+ * <p>A user whom the application has authenticated needs a {@linkplain #roles role}. A request without a user is
+ * answered only if it comes directly from this machine.
+ */
+@API(status = STABLE)
+public final class WarrenConsole {
+
+    /** The default role for reading. */
+    public static final String READ_ROLE = "WARREN_READ";
+
+    /** The default role for reading and changing. */
+    public static final String CHANGE_ROLE = "WARREN_CHANGE";
+
+    private static final String API_PATH = "/api/";
+
+    private final Api api;
+    private final Access access;
+
+    private WarrenConsole(Api api, Access access) {
+        this.api = api;
+        this.access = access;
+    }
+
+    /** Returns a console for a running service. It serves nothing until it is mounted. */
+    public static WarrenConsole of(Warren warren) {
+        warren.operations(); // starts the statistics
+        return of(() -> warren);
+    }
+
+    /** Returns a console that asks for the service at each request, because a framework may restart it. */
+    @API(status = INTERNAL)
+    public static WarrenConsole of(Supplier<Warren> warren) {
+        return new WarrenConsole(new Api(warren), new Access(READ_ROLE, CHANGE_ROLE, false));
+    }
+
+    /**
+     * Returns a copy that requires other roles from authenticated users. The role for changing includes reading.
+     *
+     * @throws IllegalArgumentException if a role is blank
+     */
+    public WarrenConsole roles(String read, String change) {
+        if (read.isBlank() || change.isBlank()) {
+            throw new IllegalArgumentException(
+                    "The console's roles must not be blank but were \"%s\" and \"%s\"".formatted(read, change));
+        }
+        return new WarrenConsole(api, new Access(read, change, access.readOnly()));
+    }
+
+    /** Returns a copy that refuses all changes, or allows them. The default is to allow them. */
+    public WarrenConsole readOnly(boolean readOnly) {
+        return new WarrenConsole(api, new Access(access.readRole(), access.changeRole(), readOnly));
+    }
+
+    /**
+     * Starts a server on the loopback interface, without authentication. The caller closes it.
+     *
+     * @param port 0 for any free port
+     * @throws IOException if the port is in use
+     */
+    public ConsoleServer listen(int port) throws IOException {
+        return new ConsoleServer(handler((user, role) -> false), port);
+    }
+
+    /**
+     * Returns a handler for a context of the application's own JDK server, at any path. The user is the one that the
+     * context's {@link com.sun.net.httpserver.Authenticator} has accepted. The handler blocks on the database.
+     *
+     * @param hasRole returns whether a user has a role
+     */
+    public HttpHandler handler(BiPredicate<Principal, String> hasRole) {
+        return new JdkHandler(this, hasRole);
+    }
+
+    /** Answers a request that an adapter has translated. Blocks on the database. */
+    @API(status = INTERNAL)
+    public ConsoleResponse handle(ConsoleRequest request) {
+        try {
+            Access.Operator operator = access.admit(request);
+            if (!request.path().startsWith(API_PATH)) {
+                return Assets.serve(request);
+            }
+            access.checkCall(request, operator);
+            return api.call(request, request.path().substring(API_PATH.length()), operator);
+        } catch (Problem problem) {
+            return problem.response();
+        }
+    }
+
+    /** Checks the property {@code warren.console.path}. */
+    @API(status = INTERNAL)
+    public static String checkedPath(String path) {
+        if (!path.matches("(/[\\w-]+)+")) {
+            throw new IllegalArgumentException(
+                    "warren.console.path must look like /warren or /admin/messaging but was \"%s\"".formatted(path));
+        }
+        return path;
+    }
+}

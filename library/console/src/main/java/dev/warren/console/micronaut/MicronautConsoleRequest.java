@@ -1,0 +1,81 @@
+package dev.warren.console.micronaut;
+
+import dev.warren.console.ConsoleRequest;
+import io.micronaut.core.reflect.ClassUtils;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpRequestWrapper;
+import io.micronaut.http.HttpVersion;
+import io.micronaut.http.server.netty.NettyHttpRequest;
+import io.micronaut.security.authentication.Authentication;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.security.Principal;
+import org.jspecify.annotations.Nullable;
+
+/** Presents a Micronaut request to the console. */
+record MicronautConsoleRequest(HttpRequest<?> request, String mountPath, byte[] content) implements ConsoleRequest {
+
+    private static final boolean HAS_SECURITY = ClassUtils.isPresent(
+            "io.micronaut.security.authentication.Authentication", MicronautConsoleRequest.class.getClassLoader());
+
+    private static final boolean HAS_NETTY = ClassUtils.isPresent(
+            "io.micronaut.http.server.netty.NettyHttpRequest", MicronautConsoleRequest.class.getClassLoader());
+
+    @Override
+    public String method() {
+        return request.getMethodName().equals("HEAD") ? "GET" : request.getMethodName();
+    }
+
+    @Override
+    public String path() {
+        String path = request.getPath();
+        return path.startsWith(mountPath) ? path.substring(mountPath.length()) : path;
+    }
+
+    @Override
+    public @Nullable String query() {
+        return request.getUri().getRawQuery();
+    }
+
+    @Override
+    public @Nullable String header(String name) {
+        return request.getHeaders().get(name);
+    }
+
+    @Override
+    public InputStream body() {
+        return new ByteArrayInputStream(content);
+    }
+
+    @Override
+    public boolean isLocalConnection() {
+        return isLoopback(request.getRemoteAddress()) && isLoopback(request.getServerAddress()) && !isHttp10(request);
+    }
+
+    /** Micronaut's Netty server reports HTTP/1.0 as HTTP/1.1. */
+    private static boolean isHttp10(HttpRequest<?> request) {
+        if (request instanceof HttpRequestWrapper<?> wrapper) {
+            return isHttp10(wrapper.getDelegate());
+        }
+        return HAS_NETTY && request instanceof NettyHttpRequest<?> netty
+                ? netty.getNativeRequest().protocolVersion().text().equals("HTTP/1.0")
+                : request.getHttpVersion() == HttpVersion.HTTP_1_0;
+    }
+
+    private static boolean isLoopback(InetSocketAddress address) {
+        return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    }
+
+    @Override
+    public @Nullable User user() {
+        Principal principal = request.getUserPrincipal().orElse(null);
+        return principal == null
+                ? null
+                : new User(
+                        principal.getName(),
+                        role -> HAS_SECURITY
+                                && principal instanceof Authentication signedIn
+                                && signedIn.getRoles().contains(role));
+    }
+}

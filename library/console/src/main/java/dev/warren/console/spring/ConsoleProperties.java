@@ -1,0 +1,22 @@
+package dev.warren.console.spring;
+
+import dev.warren.console.WarrenConsole;
+import dev.warren.spring.WarrenTemplate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/** The properties under {@code warren.console}. An unknown one fails the start, as it may be a misspelled restriction. */
+@ConfigurationProperties(prefix = "warren.console", ignoreUnknownFields = false)
+record ConsoleProperties(
+        boolean enabled,
+        @DefaultValue("/warren") String path,
+        @Nullable Integer port,
+        @DefaultValue(WarrenConsole.READ_ROLE) String readRole,
+        @DefaultValue(WarrenConsole.CHANGE_ROLE) String changeRole,
+        boolean readOnly) {
+
+    WarrenConsole console(WarrenTemplate template) {
+        return WarrenConsole.of(template::warren).roles(readRole, changeRole).readOnly(readOnly);
+    }
+}

@@ -1,0 +1,73 @@
+// The console's data source. Another page can pass the views its own object with the same methods.
+
+const READ_TIMEOUT_MILLIS = 15_000;
+
+export const query = (parameters) =>
+  new URLSearchParams(Object.entries(parameters ?? {}).filter(([, value]) => value != null)).toString();
+
+/** Returns the data source for the API at a URL. A failed call throws an Error with a `message` and a `status`. */
+export function consoleApi(base) {
+  async function call(path, options) {
+    let response;
+    try {
+      response = await fetch(base + path, {redirect: "manual", ...options});
+    } catch {
+      throw new Error("The service does not answer.");
+    }
+    if (response.type === "opaqueredirect" || response.status === 401) {
+      throw new Error("Your session has ended. Reload the page to sign in.");
+    }
+    const body = await response.json().catch(() => null);
+    if (response.ok && body) return body;
+    const message = body?.detail ?? `The service answered with status ${response.status}.`;
+    throw Object.assign(new Error(message), {status: response.status});
+  }
+
+  const get = (path, parameters) =>
+    call(`${path}?${query(parameters)}`, {signal: AbortSignal.timeout(READ_TIMEOUT_MILLIS)});
+
+  // The application's CSRF token can change at any time, so each change asks for the current one.
+  const post = async (path, parameters = {}) => call(path, {
+    method: "POST",
+    headers: {"Content-Type": "application/json", "X-Warren-Console": "1", ...(await get("session")).csrfHeaders},
+    body: JSON.stringify(parameters),
+  });
+
+  const one = (id) => `dead-letters/${encodeURIComponent(id)}`;
+
+  return {
+    session: () => get("session"),
+    overview: () => get("overview"),
+    activity: () => get("activity", {limit: 6}),
+    pause: (name) => post("handlers/pause", {name}),
+    resume: (name) => post("handlers/resume", {name}),
+    deadLetters: {
+      groups: (cursor) => get("dead-letters/groups", {cursor}),
+      list: (filter) => get("dead-letters", filter),
+      find: (id) => get(one(id)),
+      forecast: (id, force) => post(`${one(id)}/forecast`, {force}),
+      redrive: (id, force) => post(`${one(id)}/redrive`, {force}),
+      edit: (id, changes) => post(`${one(id)}/edit`, changes),
+      discard: (id, reason) => post(`${one(id)}/discard`, {reason}),
+      forecastGroup: (group, force) => post("dead-letters/forecast", {group, force}),
+      redriveGroup: (group, force) => post("dead-letters/redrive", {group, force}),
+      discardGroup: (group, reason) => post("dead-letters/discard", {group, reason}),
+      progress: (id) => get(`dead-letters/redrives/${id}`),
+    },
+    sagas: {
+      list: () => get("sagas"),
+      waiting: (group) => get("sagas/waiting", group),
+      forecast: (group) => get("sagas/forecast", group),
+      find: (saga, key) => get("sagas/instance", {saga, key}),
+      retry: (saga, key, step) => post("sagas/retry", {saga, key, step}),
+      cancel: (saga, key, reason) => post("sagas/cancel", {saga, key, reason}),
+      markCompensated: (saga, key, step, reason) => post("sagas/mark-compensated", {saga, key, step, reason}),
+    },
+    events: {
+      scheduled: (kind, cursor) => get("scheduled", {kind, cursor}),
+      cancel: (id) => post(`scheduled/${id}/cancel`),
+      held: (cursor) => get("held", {cursor}),
+      skip: (id) => post(`held/${id}/skip`),
+    },
+  };
+}

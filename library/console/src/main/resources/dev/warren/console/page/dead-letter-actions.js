@@ -1,0 +1,113 @@
+// The buttons and dialogs that forecast, redrive, edit and discard dead letters.
+import {ask, checkbox, field, reasonField, textArea} from "./dialog.js";
+import {h} from "./dom.js";
+import {brief, indented, number, plural} from "./format.js";
+import {button, notice} from "./parts.js";
+
+const FORECAST = "The handler runs in a transaction that is rolled back. Anything that it does outside the database does happen.";
+const PROGRESS_MILLIS = 500;
+
+const force = () => checkbox("Include messages older than the inbox's retention period, which may be handled twice", "force");
+
+export const letterActions = (source, letter) => [
+  button("Discard", () => ask({
+    title: "Discard this message?",
+    text: "It will never be handled. Ordered events that wait for it are released.",
+    fields: reasonField(),
+    confirm: "Discard",
+    danger: true,
+    perform: ({reason}) => source.discard(letter.id, reason),
+  }), "danger"),
+  button("Edit", () => edit(source, letter)),
+  button("Forecast", () => ask({
+    title: "Forecast a redrive",
+    text: FORECAST,
+    fields: force(),
+    confirm: "Run forecast",
+    perform: async (form) => forecast(await source.forecast(letter.id, "force" in form)),
+  })),
+  button("Redrive", () => ask({
+    title: "Redrive this message?",
+    text: "It goes back to its handler. If it fails again, it is parked again.",
+    fields: force(),
+    confirm: "Redrive",
+    perform: (form) => source.redrive(letter.id, "force" in form),
+  }), "primary"),
+];
+
+export const groupActions = (source, group) => [
+  button("Discard", () => ask({
+    title: "Discard the messages with this cause?",
+    text: "The oldest 1,000 are discarded and will never be handled.",
+    fields: reasonField(),
+    confirm: "Discard",
+    danger: true,
+    perform: async ({reason}) =>
+      notice("good", `Discarded ${plural((await source.discardGroup(group, reason)).discarded, "message")}.`),
+  }), "danger"),
+  button("Forecast", () => ask({
+    title: "Forecast a redrive",
+    text: `The oldest 1,000 messages are tried. ${FORECAST}`,
+    fields: force(),
+    confirm: "Run forecast",
+    perform: async (form) => forecast(await source.forecastGroup(group, "force" in form)),
+  })),
+  button("Redrive all", () => ask({
+    title: "Redrive all messages with this cause?",
+    text: "One is sent first, then ten, then the rest. The redrive continues if you close this dialog.",
+    fields: force(),
+    confirm: "Redrive all",
+    perform: async (form, dialog) => follow(source, await source.redriveGroup(group, "force" in form), dialog),
+  }), "primary"),
+];
+
+const forecast = ({matching, handled, failing, skipped}) => notice(handled === matching ? "good" : "warn",
+  h("strong", null, `${number(handled)} of ${number(matching)} would be handled`),
+  h("ul", null,
+    Object.entries(failing).map(([reason, count]) => h("li", null, `${number(count)} would fail again: ${brief(reason)}`)),
+    skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional`)));
+
+async function follow(source, started, {progress, isOpen}) {
+  let redrive = started;
+  const handled = () => `${number(redrive.handled)} of ${number(redrive.matching)} handled`;
+  while (redrive.status === "RUNNING" && isOpen()) {
+    progress(h("label", null, handled(), h("progress", {max: redrive.matching, value: redrive.handled})));
+    await new Promise((resolve) => setTimeout(resolve, PROGRESS_MILLIS));
+    redrive = await source.progress(redrive.id);
+  }
+  const done = redrive.status === "DONE";
+  return notice(done ? "good" : "warn", h("strong", null, handled()), !done && h("p", null, redrive.outcome));
+}
+
+function edit(source, letter) {
+  const isShownWhole = letter.body != null && !letter.truncated;
+  // A text area reports line breaks as \n, whatever the body had.
+  const before = {
+    type: letter.type ?? "",
+    messageId: letter.messageId,
+    body: isShownWhole ? indented(letter.body).replace(/\r\n?/g, "\n") : "",
+  };
+  const changed = (form, name) => (form[name] === before[name] ? undefined : form[name]);
+  ask({
+    title: "Edit the message",
+    text: "The message stays parked until you redrive it.",
+    wide: true,
+    fields: [
+      field("Type", "type", {value: before.type}),
+      field("Message id", "messageId", {value: before.messageId, required: true}),
+      textArea(isShownWhole ? "Body" : "Complete new body; leave it empty to keep the current one", "body", before.body, 10),
+      textArea("Headers to change, one name=value per line; a name alone removes the header", "headers", "", 2),
+    ],
+    confirm: "Save",
+    perform: (form) => source.edit(letter.id, {
+      version: letter.version,
+      type: changed(form, "type"),
+      messageId: changed(form, "messageId"),
+      body: changed(form, "body"),
+      headers: Object.fromEntries(form.headers.split("\n").filter((line) => line.trim()).map((line) => {
+        const [, name, value = null] = line.match(/^([^=]*)(?:=(.*))?$/s);
+        return [name.trim(), value];
+      })),
+    }),
+  });
+}

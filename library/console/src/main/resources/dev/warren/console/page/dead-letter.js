@@ -1,0 +1,58 @@
+// One dead letter with its stack trace, message and history.
+import {letterActions} from "./dead-letter-actions.js";
+import {h} from "./dom.js";
+import {brief, doneBy, indented, number, plural, words} from "./format.js";
+import {badge, card, code, facts, heading, mono, notice, time, timeline} from "./parts.js";
+
+const TONES = {PARKED: "bad", REDRIVEN: "info", HANDLED: "good"};
+const LIBRARY_FRAME = /^\s+(at (java\.|jdk\.|sun\.|dev\.warren\.|org\.springframework\.|io\.micronaut\.)|\.\.\. )/;
+
+export const statusBadge = (status) => badge(words(status), TONES[status]);
+
+export const deadLetterView = (source, {parameters, href, mayChange}) => ({
+  title: "Dead letter",
+  load: () => source.find(parameters.id),
+  render: (letter) => [
+    heading(letter.type ?? "Message without a type", {
+      back: {label: parameters.group ? "Same cause" : "Dead letters", href: href({group: parameters.group})},
+      status: statusBadge(letter.status),
+      actions: mayChange && letter.status === "PARKED" && letterActions(source, letter),
+    }),
+    letter.status === "HANDLED" ? notice("good", "The message was redriven and handled.") : notice("bad", brief(letter.reason)),
+    h("div", {class: "columns"},
+      h("div", {class: "stack"},
+        letter.stackTrace && card("Stack trace", code("Stack trace", frames(letter.stackTrace))),
+        card("Body", code("Body", letter.body == null ? letter.bodyBase64 : indented(letter.body)), h("small", null, describeBody(letter))),
+        card("Headers", facts(Object.entries(letter.headers).map(([name, value]) => [name, mono(value)])))),
+      h("div", {class: "stack"},
+        card("Details", facts([
+          ["Handler", letter.handler],
+          ["Attempts", number(letter.attempts)],
+          ["First failure", time(letter.firstFailedAt)],
+          ["Last failure", time(letter.lastFailedAt)],
+          ["Message id", mono(letter.messageId)],
+          ["Correlation id", letter.correlationId && mono(letter.correlationId)],
+          ["Dead letter id", mono(letter.id)],
+        ])),
+        card("History", timeline(history(letter))))),
+  ],
+});
+
+/** Dims the frames of libraries, so that the application's own stand out. */
+const frames = (trace) =>
+  trace.split("\n").map((line) => h("span", {class: LIBRARY_FRAME.test(line) && "muted"}, line + "\n"));
+
+const describeBody = ({contentType, bodySize, body, truncated}) =>
+  [contentType, plural(bodySize, "byte"), body == null && "shown in Base64", truncated && "only the first part is shown"]
+    .filter(Boolean).join(" · ");
+
+function history({failures, auditLog, lastFailedAt, reason}) {
+  const attempts = failures.map((failure) => {
+    const [, at, text] = failure.match(/^(\S*) ?(.*)$/s);
+    return Number.isNaN(Date.parse(at)) ? {text: failure} : {at, text};
+  });
+  return [
+    ...(attempts.length ? attempts : [{at: lastFailedAt, text: reason}]).map((it) => ({at: it.at, text: brief(it.text), title: "Failed", tone: "bad"})),
+    ...auditLog.map(({at, action, actor, note}) => ({at, title: doneBy(action, actor), text: note})),
+  ].sort((a, b) => Date.parse(a.at ?? 0) - Date.parse(b.at ?? 0));
+}

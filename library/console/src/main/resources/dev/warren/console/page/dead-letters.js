@@ -1,0 +1,77 @@
+// The dead-letter views. The source has the methods of `deadLetters` in api.js.
+import {groupActions} from "./dead-letter-actions.js";
+import {deadLetterView, statusBadge} from "./dead-letter.js";
+import {h} from "./dom.js";
+import {brief, number} from "./format.js";
+import {badge, card, detail, empty, heading, mono, pager, table, tabs, time} from "./parts.js";
+
+const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DISCARDED: "Discarded"};
+
+/**
+ * Returns the view, for `mount`, that the parameters select: {id}, {group}, {status} or none.
+ * The context is {parameters, href(parameters), mayChange}.
+ */
+export function deadLettersView(source, context) {
+  const {id, group, status = "PARKED"} = context.parameters;
+  if (id) return deadLetterView(source, context);
+  if (group) return groupView(source, context);
+  return status === "PARKED" ? groupsView(source, context) : statusView(source, context);
+}
+
+const top = ({parameters, href}) => [
+  heading("Dead letters", {about: "Messages that failed in every attempt. Parked ones are grouped by handler and cause."}),
+  tabs("Status", Object.entries(STATUSES).map(([status, label]) =>
+    ({label, href: href({status}), current: status === (parameters.status ?? "PARKED")}))),
+];
+
+const groupsView = (source, context) => ({
+  title: "Dead letters",
+  load: () => source.groups(context.parameters.cursor),
+  render: (page) => [
+    top(context),
+    card(null, page.items.length === 0 ? empty("No parked dead letters", "A message appears here when its retries are used up.") : table([
+      {title: "Cause", cell: (it) => [h("a", {class: "cause", href: context.href({group: it.key})}, brief(it.reason)), detail(it.type ?? "no type")]},
+      {title: "Handler", kind: "name", cell: (it) => it.handler},
+      {title: "Parked", kind: "number", cell: (it) => badge(number(it.count) + (it.more ? "+" : ""), "bad")},
+      {title: "Last failure", kind: "short", cell: (it) => time(it.lastFailedAt)},
+    ], page.items.toSorted((a, b) => b.count - a.count), (it) => it.key)),
+    pager(page, context.parameters, context.href),
+  ],
+});
+
+const groupView = (source, {parameters, href, mayChange}) => ({
+  title: "Dead letters with one cause",
+  load: () => source.list({group: parameters.group, cursor: parameters.cursor}),
+  render(page) {
+    const [newest] = page.items;
+    return [
+      heading("Dead letters with one cause", {
+        back: {label: "Dead letters", href: href({})},
+        about: newest && `${newest.type ?? "Messages without a type"}, handled by ${newest.handler}`,
+        actions: newest && mayChange && groupActions(source, parameters.group),
+      }),
+      card(null, newest ? letterTable(page.items, href, parameters.group)
+        : empty("None left", "No dead letter with this cause is parked.")),
+      pager(page, parameters, href),
+    ];
+  },
+});
+
+const statusView = (source, context) => ({
+  title: "Dead letters",
+  load: () => source.list({status: context.parameters.status, cursor: context.parameters.cursor}),
+  render: (page) => [
+    top(context),
+    card(null, page.items.length ? letterTable(page.items, context.href)
+      : empty("Nothing here", "No dead letter has this status.", "letter")),
+    pager(page, context.parameters, context.href),
+  ],
+});
+
+const letterTable = (letters, href, group) => table([
+  {title: "Failure", cell: (it) => [h("a", {class: "cause", href: href({id: it.id, group})}, brief(it.reason)), detail(mono(it.messageId))]},
+  !group && {title: "Type", kind: "name", cell: (it) => it.type ?? "none"},
+  {title: "Status", kind: "short", cell: (it) => statusBadge(it.status)},
+  {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},
+  {title: "Last failure", kind: "short", cell: (it) => time(it.lastFailedAt)},
+], letters, (it) => it.id);

@@ -1,0 +1,66 @@
+import {h} from "./dom.js";
+import {number} from "./format.js";
+import {card, empty, heading, mono, pager, table, time} from "./parts.js";
+import {sagaDiagram} from "./saga-diagram.js";
+import {forecastCard, instanceView, sagaBadge} from "./saga-instance.js";
+
+const MOST_COUNTED = 100_000;
+
+export function sagasView(source, context) {
+  if (context.parameters.key) return instanceView(source, context);
+  return context.parameters.step ? waitingView(source, context) : listView(source, context);
+}
+
+const listView = (source, {href}) => ({
+  title: "Sagas",
+  load: () => source.list(),
+  render: (sagas) => [
+    heading("Sagas", {about: "How many instances wait in each step, in the whole service."}),
+    sagas.length === 0 && card(null, empty("No sagas", "This service defines no saga.", "saga")),
+    sagas.map((saga) => card(saga.name, [
+      saga.stages.length > 0 && sagaDiagram(saga),
+      saga.waiting.length === 0 ? empty("No active instances", "Nothing is waiting in this saga.") : table([
+        {title: "Waiting in", cell: (it) => h("a", {href: href({saga: saga.name, status: it.status, step: it.step})}, it.step)},
+        {title: "Status", kind: "short", cell: (it) => sagaBadge(it.status)},
+        {title: "Instances", kind: "number", cell: (it) => number(it.count) + (it.count >= MOST_COUNTED ? "+" : "")},
+        {title: "Oldest", kind: "short", cell: (it) => time(it.since)},
+        {title: "Next deadline", kind: "short", cell: (it) => (it.nextDeadline ? time(it.nextDeadline) : "none")},
+      ], saga.waiting, (it) => `${it.status} ${it.step}`),
+    ], finder(saga.name, href))),
+  ],
+});
+
+function finder(saga, href) {
+  function onsubmit(event) {
+    event.preventDefault();
+    location.href = href({saga, key: new FormData(event.target).get("key").trim()});
+  }
+  return h("form", {class: "finder", onsubmit},
+    h("input", {name: "key", required: true, placeholder: "Key of an instance", "aria-label": `Key of an instance of ${saga}`}),
+    h("button", null, "Open"));
+}
+
+function waitingView(source, {parameters, href}) {
+  const {saga, status, step} = parameters;
+  // A forecast runs up to 10,000 instances, so it is not repeated with each refresh.
+  let forecast;
+  return {
+    title: "Waiting instances",
+    async load() {
+      forecast ??= await source.forecast({saga, status, step});
+      return source.waiting(parameters);
+    },
+    render: (page) => [
+      heading(`${saga}: waiting in ${step}`, {back: {label: "Sagas", href: href({})}, status: sagaBadge(status)}),
+      h("div", {class: "columns"},
+        h("div", {class: "stack"},
+          card("Instances", page.items.length === 0 ? empty("None left", "No instance waits in this step.") : table([
+            {title: "Key", cell: (it) => h("a", {href: href({saga, key: it.key})}, mono(it.key))},
+            {title: "Since", kind: "short", cell: (it) => time(it.since)},
+            {title: "Deadline", kind: "short", cell: (it) => (it.deadline ? time(it.deadline) : "none")},
+          ], page.items, (it) => it.key)),
+          pager(page, parameters, href)),
+        forecastCard(forecast)),
+    ],
+  };
+}

@@ -1,0 +1,168 @@
+package dev.warren.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConsoleApiIT {
+
+    private static Bakery bakery;
+    private static ConsoleServer server;
+    private static Client local;
+
+    @BeforeAll
+    static void start() throws Exception {
+        bakery = new Bakery();
+        server = WarrenConsole.of(bakery.warren).listen(0);
+        local = Client.of(server.uri().getPort());
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+        bakery.close();
+    }
+
+    @Test
+    void without_a_user_only_direct_local_requests_are_answered() throws IOException {
+        LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(local.port(), "/api/overview");
+
+        assertThat(local.with("Host", "rebound.example").get("/").status()).isEqualTo(403);
+    }
+
+    @Test
+    void a_refused_change_has_no_effect_and_no_audit_row() throws Exception {
+        String pause = "/api/handlers/pause?name=oven";
+        try (var readOnly = WarrenConsole.of(bakery.warren).readOnly(true).listen(0)) {
+            assertThat(Client.of(readOnly.uri().getPort())
+                            .changing()
+                            .post(pause, "")
+                            .body())
+                    .contains("READ_ONLY");
+        }
+        assertThat(local.post(pause, "").body()).contains("CROSS_SITE");
+        assertThat(local.changing()
+                        .with("Sec-Fetch-Site", "cross-site")
+                        .post(pause, "")
+                        .body())
+                .contains("CROSS_SITE");
+        assertThat(local.changing().with("Origin", "null").post(pause, "").body())
+                .contains("CROSS_SITE");
+        assertThat(local.get(pause).status()).isEqualTo(404);
+
+        assertThat(local.get("/api/overview").json().at("/health/handlers/oven").asText())
+                .isEqualTo("up");
+        assertThat(bakery.texts("select action from warren_console_audit where target like 'handler%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void the_page_may_load_only_its_own_files() throws IOException {
+        assertThat(local.get("/").head()).contains("default-src 'none'; script-src 'self'", "frame-ancestors 'none'");
+        assertThat(local.get("/../Api.class").status()).isEqualTo(404);
+        assertThat(local.get("/%2e%2e/page/api.js").status()).isEqualTo(404);
+    }
+
+    @Test
+    void dead_letters_that_differ_only_in_ids_are_one_group_and_all_lists_are_paged() throws Exception {
+        for (String flour : List.of("rye", "spelt", "rye", "barley", "rye")) {
+            bakery.order(flour);
+        }
+        await().until(() -> bakery.warren.deadLetters().parked() == 5);
+
+        List<JsonNode> groups = all("/api/dead-letters/groups?limit=1");
+        assertThat(groups).extracting(it -> it.get("count").asInt()).containsExactlyInAnyOrder(3, 1, 1);
+        JsonNode rye = groups.stream()
+                .filter(it -> it.get("count").asInt() == 3)
+                .findFirst()
+                .orElseThrow();
+        assertThat(all("/api/dead-letters?limit=2&group=" + rye.get("key").asText()))
+                .hasSize(3)
+                .doesNotHaveDuplicates()
+                .allMatch(it -> it.get("reason").asText().contains("no rye"));
+        assertThat(all("/api/dead-letters?limit=2&status=PARKED")).hasSize(5).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void delayed_events_and_waiting_sagas_are_paged() throws Exception {
+        var reminders = List.of(bakery.remindTomorrow(), bakery.remindTomorrow(), bakery.remindTomorrow());
+        var cakes = List.of(bakery.startCake("one"), bakery.startCake("two"), bakery.startCake("three"));
+
+        assertThat(all("/api/scheduled?limit=2"))
+                .extracting(it -> UUID.fromString(it.get("id").asText()))
+                .containsExactlyInAnyOrderElementsOf(reminders);
+        await().untilAsserted(() -> assertThat(all("/api/sagas/waiting?saga=cake&status=RUNNING&step=bake&limit=2"))
+                .extracting(it -> UUID.fromString(it.get("key").asText()))
+                .containsExactlyInAnyOrderElementsOf(cakes));
+    }
+
+    @Test
+    void a_recurring_event_cannot_be_cancelled() throws Exception {
+        JsonNode next = await().until(() -> all("/api/scheduled?kind=RECURRING"), it -> !it.isEmpty())
+                .getFirst();
+
+        assertThat(next.get("name").asText()).isEqualTo("daily-reminder");
+        assertThat(local.changing()
+                        .post(
+                                "/api/scheduled/%s/cancel"
+                                        .formatted(next.get("id").asText()),
+                                "")
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            GET  | dead-letters?limit=201                  |    | 400 | limit must be 1..200 but was 201
+            GET  | dead-letters?status=LOST                |    | 400 | but was LOST
+            GET  | dead-letters?reason=%00                 |    | 400 | NUL
+            GET  | dead-letters/groups?cursor=x            |    | 400 | a whole number
+            GET  | scheduled?cursor=x                      |    | 400 | nextCursor
+            GET  | sagas/instance?saga=pie&key=1           |    | 404 | the sagas are [cake]
+            POST | sagas/cancel?saga=cake&key=1&reason=why | {} | 404 | no instance
+            POST | handlers/pause?name=mill                | {} | 404 | no handler mill
+            POST | handlers/pause                          | [] | 400 | JSON object
+            POST | dead-letters/redrive?force=yes          | {} | 400 | true or false
+            POST | dead-letters/discard?reason=all         | {} | 400 | group is required
+            POST | held/0198c0de-0000-7000-8000-000000000001/skip | {} | 404 | No event is waiting
+            """)
+    void bad_input_is_explained(String method, String path, String body, int status, String detail) throws IOException {
+        var response = method.equals("GET")
+                ? local.get("/api/" + path)
+                : local.changing().post("/api/" + path, body);
+
+        assertThat(response.body()).contains(detail);
+        assertThat(response.status()).isEqualTo(status);
+    }
+
+    @Test
+    void a_port_that_is_in_use_is_named() {
+        assertThatThrownBy(() -> WarrenConsole.of(bakery.warren).listen(local.port()))
+                .hasMessageContaining("port " + local.port());
+    }
+
+    private static List<JsonNode> all(String path) throws IOException {
+        var items = new ArrayList<JsonNode>();
+        for (String cursor = ""; cursor != null; ) {
+            var response = local.get(path + cursor);
+            assertThat(response.status()).as(response.body()).isEqualTo(200);
+            JsonNode page = response.json();
+            page.get("items").forEach(items::add);
+            cursor = page.hasNonNull("nextCursor")
+                    ? "&cursor=" + page.get("nextCursor").asText().replace(' ', '+')
+                    : null;
+        }
+        return items;
+    }
+}

@@ -1,0 +1,262 @@
+package dev.warren.console;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpServer;
+import dev.warren.console.Bakery.LoafCounted;
+import dev.warren.local.Await;
+import dev.warren.local.Command;
+import dev.warren.local.TestTool;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Uses the page in a browser, under a path prefix and behind the application's authentication. */
+@Tag("slow")
+class ConsolePageIT {
+
+    private static final String MARKUP = "<img src=x onerror=alert()><b id=injected>";
+
+    private static final List<String> problems = new ArrayList<>();
+    private static Bakery bakery;
+    private static HttpServer server;
+    private static Playwright playwright;
+    private static Browser browser;
+    private static String axe;
+
+    private Page page;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Path chromium = TestTool.CHROMIUM.orLeaveOut();
+        axe = installAxe();
+        bakery = new Bakery();
+        var handler = WarrenConsole.of(bakery.warren)
+                .roles("reader", "baker")
+                .handler((user, role) -> user.getName().endsWith(":" + role));
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/ops/console", handler).setAuthenticator(new BasicAuthenticator("bakery") {
+            @Override
+            public boolean checkCredentials(String user, String password) {
+                return password.equals("secret");
+            }
+        });
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.start();
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium));
+    }
+
+    private static String installAxe() throws IOException {
+        Path folder = Files.createDirectories(Path.of("target/node").toAbsolutePath());
+        for (String file : List.of("package.json", "package-lock.json")) {
+            Files.copy(Path.of("src/test/node", file), folder.resolve(file), REPLACE_EXISTING);
+        }
+        String npm = TestTool.NPM.orLeaveOut().toString();
+        var outcome = Command.of(
+                        npm, "ci", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--prefer-offline")
+                .run();
+        assertThat(outcome.succeeded()).as(outcome.tail()).isTrue();
+        return Files.readString(folder.resolve("node_modules/axe-core/axe.min.js"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (playwright != null) {
+            playwright.close();
+            server.stop(0);
+            bakery.close();
+        }
+    }
+
+    @AfterEach
+    void leave() {
+        page.context().close();
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void an_operator_repairs_dead_letters_and_a_reader_only_sees_them() throws Exception {
+        for (String flour : List.of(MARKUP, "rye", "rye", "rye", "chalk", "chalk")) {
+            bakery.order(flour);
+        }
+        await().until(() -> bakery.texts("select id from dead_letters where handler like '%oven'")
+                        .size()
+                == 6);
+
+        signIn("reader");
+        click("main a:text('dead letters')");
+        click("a:has-text('injected')");
+        click("tbody a[href*='id=']");
+        see("pre:has-text('Bakery.java')");
+        see("pre:has-text('\"batch\": 9223372036854775807')");
+        assertThat(page.locator("main button").count()).isZero();
+        assertThat(Client.of(port())
+                        .as("reader")
+                        .changing()
+                        .post("/ops/console/api/dead-letters/redrive", "")
+                        .body())
+                .contains("A change requires the role baker");
+        String letter = page.url();
+        page.context().close();
+
+        signIn("baker");
+        page.navigate(letter);
+        act("Forecast");
+        see("dialog li:has-text('1 would fail again')");
+        check();
+        click("dialog button:text('Close')");
+        click("main button:text('Edit')");
+        page.fill("[name=body]", page.inputValue("[name=body]").replace(MARKUP, "wheat"));
+        page.fill("[name=headers]", "note=" + MARKUP);
+        click("dialog button:text('Save')");
+        see("dd:has-text('injected')");
+        bakery.stock.add("wheat");
+        act("Redrive");
+        see(".badge:text('Handled')");
+        see("pre:has-text('9223372036854775807')");
+        see("li:has-text('Edited by baker')");
+        check();
+
+        open("dead-letters");
+        see("a:has-text('no chalk')");
+        check();
+        click("a:has-text('no rye')");
+        click("tbody a[href*='id='] >> nth=0");
+        see("pre >> nth=0");
+        act("Discard");
+        see(".badge:text('Discarded')");
+        click("a:has-text('Same cause')");
+        see("h1:text('one cause')");
+        bakery.stock.add("rye");
+        act("Forecast");
+        see("dialog :text('2 of 2 would be handled')");
+        click("dialog button:text('Close')");
+        act("Redrive all");
+        see("dialog strong:text('2 of 2 handled')");
+        open("dead-letters");
+        click("a:has-text('no chalk')");
+        act("Discard");
+        see("dialog :text('Discarded 2 messages')");
+    }
+
+    @Test
+    void an_operator_controls_handlers_sagas_and_waiting_events() throws Exception {
+        UUID cake = bakery.startCake(MARKUP);
+        UUID reminder = bakery.remindTomorrow();
+        UUID shelf = UUID.randomUUID();
+        bakery.publish(new LoafCounted(shelf, false), new LoafCounted(shelf, true));
+
+        signIn("baker");
+        open("handlers");
+        click("tr:has-text('oven') button");
+        confirm();
+        see(".badge:text('Paused')");
+        check();
+        open("overview");
+        see("a:text('Handler oven is paused')");
+        check();
+        open("handlers");
+        act("Resume");
+
+        open("sagas");
+        see(".node:has-text('bake') .badge:text('1')");
+        check();
+        click("tbody a:text('bake')");
+        see("dt:text('Will be compensated')");
+        click("a:has-text('%s')".formatted(cake));
+        act("Retry");
+        see("li:has-text('Retried by baker')");
+        act("Cancel instance");
+        see(".title .badge:text('Parked')");
+        check();
+        act("Mark compensated");
+        see(".title .badge:text('Compensated')");
+
+        open("events");
+        act("Cancel event");
+        see(":text('Nothing is waiting')");
+        click("a:text('Recurring')");
+        see("td:text('daily-reminder')");
+        check();
+        click("a:text('Held')");
+        act("Skip event");
+        see(":text('Nothing is waiting')");
+
+        assertThat(bakery.texts("select id from outbox")).doesNotContain(reminder.toString());
+        assertThat(
+                        bakery.texts(
+                                "select action || ' ' || actor from warren_console_audit where action <> 'FORECAST' order by at"))
+                .containsExactly("PAUSED baker", "RESUMED baker", "CANCELLED baker", "SKIPPED baker");
+    }
+
+    private static int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void signIn(String user) {
+        String console = "http://127.0.0.1:" + port() + "/ops/console";
+        page = browser.newContext(new Browser.NewContextOptions().setHttpCredentials(user, "secret"))
+                .newPage();
+        page.setDefaultTimeout(Await.LIMIT.toMillis());
+        page.onPageError(problems::add);
+        page.onRequest(request -> {
+            if (!request.url().startsWith(console)) {
+                problems.add("a request to " + request.url());
+            }
+        });
+        page.navigate(console);
+    }
+
+    private void open(String view) {
+        page.keyboard().press("Escape");
+        click("#navigation a[href='#/%s']".formatted(view));
+    }
+
+    private void click(String selector) {
+        page.locator(selector).click();
+    }
+
+    private void see(String selector) {
+        page.locator(selector).waitFor();
+    }
+
+    private void act(String button) {
+        click("main button:text-is('%s')".formatted(button));
+        confirm();
+    }
+
+    private void confirm() {
+        page.locator("dialog [name=reason]").all().forEach(reason -> reason.fill(MARKUP));
+        click("dialog .actions button:last-child");
+    }
+
+    /** Checks that the view is accessible, and that no markup from a message or an operator became an element. */
+    private void check() {
+        assertThat(page.locator("#injected, main img").count()).isZero();
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            page.evaluate(axe);
+        }
+        assertThat((List<?>) page.evaluate("""
+                async () => (await axe.run()).violations.map(({id, nodes}) => `${id}: ${nodes[0].html}`)""")).isEmpty();
+    }
+}

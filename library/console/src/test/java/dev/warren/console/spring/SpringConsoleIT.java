@@ -1,0 +1,166 @@
+package dev.warren.console.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.Event;
+import dev.warren.console.Client;
+import dev.warren.console.ConsoleServer;
+import dev.warren.console.LocalAccess;
+import dev.warren.local.TestBroker;
+import dev.warren.local.TestDatabase;
+import dev.warren.local.TestVhost;
+import dev.warren.spring.WarrenListener;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+import org.springframework.security.web.SecurityFilterChain;
+
+@Tag("slow")
+class SpringConsoleIT {
+
+    private static final TestDatabase database = TestDatabase.fresh();
+    private static final TestVhost vhost = TestBroker.freshVhost();
+
+    @Event("mill.ground.v1")
+    record Ground(String grain) {}
+
+    static class Sacks {
+        @WarrenListener(name = "sacks")
+        public void fill(Ground ground) {}
+    }
+
+    /** Authenticates users but admits everyone, so that the console's own rules decide. */
+    @SpringBootConfiguration
+    @EnableAutoConfiguration
+    static class Mill {
+        @Bean
+        Sacks sacks() {
+            return new Sacks();
+        }
+
+        @Bean
+        SecurityFilterChain security(HttpSecurity http) {
+            return http.httpBasic(Customizer.withDefaults())
+                    .authorizeHttpRequests(it -> it.anyRequest().permitAll())
+                    .build();
+        }
+
+        @Bean
+        UserDetailsService users() {
+            return new InMemoryUserDetailsManager(Stream.of("WARREN_READ", "WARREN_CHANGE", "CUSTOMER")
+                    .map(role -> User.withUsername(role)
+                            .password("secret")
+                            .roles(role)
+                            .build())
+                    .toList());
+        }
+
+        @Bean
+        @SuppressWarnings("deprecation") // the default encoder would replace each password with a slow hash
+        PasswordEncoder passwords() {
+            return org.springframework.security.crypto.password.NoOpPasswordEncoder.getInstance();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        vhost.close();
+    }
+
+    @Test
+    void one_property_mounts_the_console_behind_spring_security() throws IOException {
+        try (var application = start(
+                "--warren.console.enabled=true",
+                "--server.servlet.context-path=/mill",
+                "--server.forward-headers-strategy=framework")) {
+            int port = port(application);
+            LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(port, "/mill/warren/api/overview");
+            LocalAccess.assertOnlyDirectLocalRequestsAreAnswered(port, "/mill/actuator/warren/dead-letters/groups");
+            assertThat(application.getBeansOfType(ConsoleServer.class)).isEmpty();
+            assertThat(Client.of(port).get("/mill/actuator").body()).contains("/actuator/warren");
+            assertThat(Client.of(port).get("/mill/warren").head()).contains("Location: warren/");
+
+            Client remote = Client.of(port).with("Host", "mill.example").with("X-Forwarded-For", "203.0.113.9");
+            assertThat(remote.as("CUSTOMER").get("/mill/warren/").body()).contains("ROLE_MISSING");
+            assertThat(remote.as("WARREN_READ").get("/mill/warren/").body()).contains("<title>Warren console");
+            assertThat(change(remote.as("WARREN_READ"), "/mill/warren/api/handlers/pause?name=sacks")
+                            .body())
+                    .contains("READ_ONLY");
+
+            Client operator = remote.as("WARREN_CHANGE");
+            assertThat(change(operator, "/mill/warren/api/handlers/pause?name=sacks")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(operator.get("/mill/actuator/warren").body()).contains("\"sacks\":\"paused\"");
+            assertThat(change(operator, "/mill/actuator/warren/handlers/resume?name=sacks")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(operator.get("/mill/warren/api/activity").body()).contains("PAUSED", "RESUMED", "WARREN_CHANGE");
+        }
+    }
+
+    @Test
+    void the_page_is_off_by_default_and_an_address_that_tomcat_took_from_a_header_is_not_local() throws IOException {
+        try (var application = start("--server.forward-headers-strategy=native")) {
+            Client client = Client.of(port(application));
+
+            assertThat(client.as("WARREN_READ").get("/warren/").status()).isEqualTo(404);
+            assertThat(application.getBeansOfType(ConsoleServer.class)).isEmpty();
+            assertThat(client.with("X-Forwarded-For", "127.0.0.1, 10.0.0.7")
+                            .get("/actuator/warren")
+                            .body())
+                    .contains("NOT_LOCAL");
+        }
+    }
+
+    @Test
+    void a_port_gives_the_console_its_own_server() throws IOException {
+        try (var application = start("--warren.console.enabled=true", "--warren.console.port=0")) {
+            int port = application.getBean(ConsoleServer.class).uri().getPort();
+
+            assertThat(Client.of(port).get("/api/session").body()).contains("\"service\":\"mill\"");
+            assertThat(Client.of(port(application)).get("/warren/").status()).isEqualTo(404);
+        }
+    }
+
+    private static Client.Response change(Client client, String path) throws IOException {
+        var session = client.get("/mill/warren/api/session");
+        return client.changing()
+                .with("Cookie", session.head().replaceFirst("(?s).*(JSESSIONID=\\w+).*", "$1"))
+                .with(
+                        "X-CSRF-TOKEN",
+                        session.json().at("/csrfHeaders/X-CSRF-TOKEN").asText())
+                .post(path, "{}");
+    }
+
+    private static ConfigurableApplicationContext start(String... more) {
+        var always = Stream.of(
+                "--spring.application.name=mill",
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--management.endpoints.web.exposure.include=warren",
+                "--spring.datasource.url=" + database.jdbcUrl(),
+                "--spring.datasource.username=" + database.owner(),
+                "--spring.datasource.password=" + database.password(),
+                "--spring.rabbitmq.addresses=" + vhost.amqpUri());
+        return SpringApplication.run(
+                Mill.class, Stream.concat(always, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private static int port(ConfigurableApplicationContext application) {
+        return application.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+    }
+}
