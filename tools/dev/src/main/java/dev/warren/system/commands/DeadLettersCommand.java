@@ -5,11 +5,13 @@ import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.system.launcher.ConsoleLetters;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Letters;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.text.Progress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +53,22 @@ public final class DeadLettersCommand extends WritingCommand {
                 description = "Only dead letters of this service, for example order-service (default: all services).")
         private String only;
 
+        @Option(
+                names = "--url",
+                paramLabel = "URL",
+                description = "The console of any service, for example http://localhost:8080/warren. The variable "
+                        + ConsoleLetters.AUTHORIZATION + " supplies the Authorization header.")
+        private URI url;
+
         /** Of those that stand on the engine, by service. */
         Map<String, Letters> letters() {
+            if (url != null) {
+                if (only != null) {
+                    throw new LocalException("BAD_OPTION", "--url selects one service, so leave out --service " + only);
+                }
+                var console = new ConsoleLetters(url, Optional.ofNullable(System.getenv(ConsoleLetters.AUTHORIZATION)));
+                return Map.of(console.service(), console);
+            }
             var running = Running.partlyIn(Home.here());
             var all = new LinkedHashMap<String, Letters>();
             chosen(running).forEach(service -> running.letters(service).ifPresent(it -> all.put(service.label(), it)));
@@ -61,6 +77,9 @@ public final class DeadLettersCommand extends WritingCommand {
 
         /** How many messages others have left in their dead-letter queues, by queue. */
         Map<String, Long> queues() {
+            if (url != null) {
+                return Map.of();
+            }
             var running = Running.partlyIn(Home.here());
             return running.messages(chosen(running).stream()
                     .filter(service -> running.letters(service).isEmpty())

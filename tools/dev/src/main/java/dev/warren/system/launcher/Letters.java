@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The dead letters of one service, as its HTTP API shows them. What is refused is a {@link LocalException} with the service's own words. */
-public sealed interface Letters permits Letters.AtEdge, StoredLetters {
+public sealed interface Letters permits Letters.AtEdge, ConsoleLetters, StoredLetters {
 
     /** @return {@code items}, and a {@code nextCursor} if there are more */
     JsonNode list(Filter which, int limit);
