@@ -3,6 +3,7 @@ package com.example.shop;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.web.client.RestClient;
 
 /** Runs on a real broker and database, which the test kit finds or starts. */
 class OrdersTest {
@@ -35,6 +37,11 @@ class OrdersTest {
             await().atMost(1, MINUTES).until(() -> letters.parked() == 1);
             assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
             assertEquals(List.of(book), orders.parcels());
+
+            String console = "http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + "/warren";
+            var client = RestClient.create(console);
+            assertTrue(client.get().uri("/api/session").retrieve().body(String.class).contains("shop"));
+            assertTrue(client.get().uri("/api/dead-letters/groups").retrieve().body(String.class).contains("no pen"));
 
             orders.restock("pen");
 
