@@ -1,6 +1,5 @@
 package dev.warren.saga.store;
 
-import org.jspecify.annotations.Nullable;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.events.EventScope;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** Identifies one instance of one saga. */
 @API(status = INTERNAL)

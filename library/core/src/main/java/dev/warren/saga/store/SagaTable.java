@@ -1,28 +1,23 @@
 package dev.warren.saga.store;
 
-import java.util.function.Function;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.events.Subjects;
 import dev.warren.saga.SagaStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +151,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                 texts(sagas, StoredSaga::step),
                 times(sagas, StoredSaga::since),
                 times(sagas, StoredSaga::deadline),
-                times(sagas, it -> it.status().isActive() ? null : it.since().plus(program(it).retention())),
+                times(
+                        sagas,
+                        it -> it.status().isActive()
+                                ? null
+                                : it.since().plus(program(it).retention())),
                 texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
                 texts(columns, Program.Columns::data),
                 texts(columns, Program.Columns::progress),
@@ -170,7 +169,8 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
     private Program.Columns columns(Change<StoredSaga> change) {
         StoredSaga saga = change.after();
-        return program(saga).write(change.before() == null ? null : change.before().state(), saga.state(), saga.formerNames());
+        return program(saga)
+                .write(change.before() == null ? null : change.before().state(), saga.state(), saga.formerNames());
     }
 
     private static <T> Sql.Values texts(List<T> rows, Function<T, ? extends @Nullable Object> value) {

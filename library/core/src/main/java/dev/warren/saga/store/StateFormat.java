@@ -1,14 +1,13 @@
 package dev.warren.saga.store;
 
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
