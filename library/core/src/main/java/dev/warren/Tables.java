@@ -13,8 +13,7 @@ import org.apiguardian.api.API;
 
 /**
  * Prints the SQL that creates the library's tables. Use it if services are not allowed to create tables in your
- * database: run {@code java -cp warren-messaging.jar dev.warren.Tables} and apply the output. Apply an upgrade
- * outside a transaction, as {@code psql} does by default, because it builds indexes without blocking writes.
+ * database: run {@code java -cp warren-messaging.jar dev.warren.Tables} and apply the output.
  */
 @API(status = STABLE)
 public final class Tables {
@@ -51,10 +50,7 @@ public final class Tables {
                                     + "messaging_schema_history")
                             .formatted(scripts.size(), after));
         }
-        int version = Integer.parseInt(after);
-        String script = String.join("\n", scripts.subList(version, scripts.size()));
-        // A new database has no writers to block, and its script can then run in one transaction.
-        return (version == 0 ? script.replace("create index concurrently", "create index") : script)
+        return String.join("\n", scripts.subList(Integer.parseInt(after), scripts.size()))
                 + HISTORY.formatted(scripts.size());
     }
 

@@ -26,7 +26,7 @@ public final class DeadLetterGroups implements AutoCloseable {
     /** Messages per second. */
     private static final int REDRIVE_RATE = 50;
 
-    /** Must equal the expression of the index {@code dead_letters_by_cause}. */
+    /** Must equal the expression of the optional index {@code dead_letters_by_cause} in the manual. */
     private static final String KEY = """
             hashtextextended(handler || ' ' || coalesce(type, '') || ' '
                 || regexp_replace(left(reason, 1000), '[0-9A-Za-z_-]*[0-9][0-9A-Za-z_-]*', '#', 'g'), 0)""";

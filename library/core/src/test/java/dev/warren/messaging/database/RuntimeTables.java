@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.TestDatabase;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -25,7 +24,6 @@ public final class RuntimeTables implements AutoCloseable {
         Flyway.configure()
                 .dataSource(owners)
                 .locations("classpath:db/messaging")
-                .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                 .load()
                 .migrate();
     }
