@@ -12,6 +12,7 @@ import dev.warren.saga.store.JsonCodec;
 import dev.warren.saga.store.StepsProgram;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a saga definition into the decider and the effects that a service would run. */
@@ -59,6 +60,7 @@ final class SagaDeciders {
             }
         }
         var program = new StepsProgram<>(saga.model(), NOT_STORED, SagaDeciders::subject, byName);
-        return call -> program.perform(call.key(), call, call.timeout()).orElseThrow();
+        return call ->
+                program.perform(call.key(), call, Map.of(), call.timeout()).orElseThrow();
     }
 }
