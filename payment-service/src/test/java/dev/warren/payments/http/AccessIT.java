@@ -9,12 +9,18 @@ import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
+import dev.warren.local.TestTokens;
+import dev.warren.local.stripe.StripeGate;
+import dev.warren.local.stripe.StripeStandIn;
+import dev.warren.local.stripe.Webhooks;
 import dev.warren.payments.Surroundings;
 import dev.warren.payments.storage.Payments;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +59,44 @@ class AccessIT {
                         .operators("PUT /simulated-provider", "{}")
                         .violations(service.routes()))
                 .isEmpty();
+    }
+
+    @Test
+    void only_the_owner_and_operators_receive_the_client_secret() throws Exception {
+        try (var stripe = new StripeStandIn();
+                var withStripe = new Surroundings()) {
+            var settings = new HashMap<>(RunningService.SECURED);
+            settings.put("payments.provider", "stripe");
+            settings.put("payments.stripe.key", StripeGate.KEY);
+            settings.put("payments.stripe.webhook-secret", Webhooks.SECRET);
+            settings.put("payments.stripe.return-url", "https://shop.example/back");
+            settings.put("payments.stripe.url", stripe.uri().toString());
+            RunningService payments = withStripe.startService(settings);
+            var owner = new UserId(UUID.randomUUID());
+            var order = Surroundings.newOrder();
+            withStripe.requestPayment(order, owner, "pm_multibanco");
+            String path = "/payments/"
+                    + await().until(
+                                    () -> payments.bean(Payments.class)
+                                            .ofOrder(order.value(), Optional.empty())
+                                            .filter(it -> it.action() != null),
+                                    Optional::isPresent)
+                            .orElseThrow()
+                            .id();
+            BiFunction<String, String, String> read = (target, token) -> payments.client()
+                    .get(target, "Authorization", "Bearer " + token)
+                    .json(200)
+                    .toString();
+
+            assertThat(read.apply(path, TestTokens.customer(owner.toString()))).contains("_secret_");
+            assertThat(read.apply(path, TestTokens.operator())).contains("_secret_");
+            assertThat(read.apply(path, TestTokens.support()))
+                    .contains("AUTHENTICATE")
+                    .doesNotContain("_secret_");
+            assertThat(read.apply("/payments", TestTokens.operator()))
+                    .contains("AUTHENTICATE")
+                    .doesNotContain("_secret_");
+        }
     }
 
     private String paymentOf(OrderId order, UserId user) throws Exception {
