@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code ./warren bench --running}: all of it, with figures that mean nothing. */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
+@EnabledIfSystemProperty(named = "warren.long", matches = "true")
 class BenchIT {
 
     private static final Plan SHORT =
