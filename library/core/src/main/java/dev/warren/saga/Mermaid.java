@@ -36,7 +36,7 @@ final class Mermaid<T> {
                 line("%s[\"%s\"]", id("step", step), describe(step));
                 exits.forEach(exit -> line("%s %s", exit, id("step", step)));
             }
-            exits = stage.stream().map(this::exit).toList();
+            exits = stage.stream().map(this::arrowFrom).toList();
             if (stage.size() > 1) {
                 String join = "join" + i;
                 line("%s((all))", join);
@@ -58,7 +58,7 @@ final class Mermaid<T> {
         return (action instanceof Step.Call<T> ? "call " : "publish ") + action.label();
     }
 
-    private String exit(Step<T> step) {
+    private String arrowFrom(Step<T> step) {
         Class<?> reply = step.completedBy();
         return id("step", step) + (reply == null ? " -->" : " -->|\"%s\"|".formatted(reply.getSimpleName()));
     }
