@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EveryFieldIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** A schema cannot state that these are optional only with a price list, in a free order, or without credit limits. */
+    private static final List<String> REQUIRED_HERE =
+            List.of("/unitPrice left out", "/paymentMethod left out", "/creditLimit left out");
 
     @Test
     void a_field_left_out_null_at_its_limits_and_beyond_is_taken_or_refused_as_documented(Rig system) throws Exception {
@@ -56,9 +61,8 @@ class EveryFieldIT {
                                                     BodyPublishers.ofString(
                                                             body.json().toString())))
                             .statusCode();
-                    // No schema can say that a price may be left out only while there is a list.
                     boolean isAllowed = contract.isValid(schema, body.json())
-                            && !body.what().endsWith("/unitPrice left out");
+                            && REQUIRED_HERE.stream().noneMatch(body.what()::endsWith);
                     answers.assertThat(status)
                             .as("%s with %s: %s", operation, body.what(), body.json())
                             .matches(
