@@ -107,6 +107,7 @@
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
         <progressbar.version>0.10.1</progressbar.version>
+        <postgresql.version>42.7.14</postgresql.version>
         <protobuf.version>4.36.2</protobuf.version>
         <resilience4j.version>2.4.0</resilience4j.version>
         <swagger-annotations.version>2.2.39</swagger-annotations.version>
@@ -125,6 +126,12 @@
                 <groupId>com.rabbitmq</groupId>
                 <artifactId>amqp-client</artifactId>
                 <version>${amqp-client.version}</version>
+            </dependency>
+            <!-- From 42.7.13 on, the driver sends BEGIN in the same packet as the first statement. -->
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.protobuf</groupId>

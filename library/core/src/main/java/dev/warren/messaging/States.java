@@ -56,6 +56,15 @@ public interface States<K, S, I> {
     }
 
     /**
+     * Returns whether a state has a deadline before {@code time}. After a batch, Warren calls {@link #due} at every
+     * {@code messaging.deadline-interval} for a while, unless this returns false for all changed states. The default
+     * returns true.
+     */
+    default boolean hasDeadlineBefore(S state, Instant time) {
+        return true;
+    }
+
+    /**
      * Returns the stored {@linkplain Change#step() trace context} for each expired deadline that has one. Warren uses
      * it to continue the trace in which the deadline was set. The default returns an empty map.
      */
@@ -77,6 +86,19 @@ public interface States<K, S, I> {
      * crashes after the commit. It must not block or throw. The default does nothing.
      */
     default void committed(Collection<Change<S>> changes) {}
+
+    /**
+     * Returns whether Warren may pipeline the statements of a batch, so that it takes two round trips: one that claims
+     * the inbox and loads the states, and one that saves them, writes the outbox and commits. The default is false.
+     *
+     * <p>Return true if {@link #load} changes nothing and all methods reach the database only through the connection
+     * that they are given. {@code load} then also receives the inputs of duplicate messages, which are skipped
+     * afterwards. The statements of {@link dev.warren.messaging.database.Table#save} and
+     * {@link dev.warren.messaging.database.Sql#defer} wait for the next round trip. Other JDBC calls work as usual.
+     */
+    default boolean isPipelined() {
+        return false;
+    }
 
     /**
      * The state of an aggregate before and after a batch of inputs.

@@ -69,7 +69,7 @@ final class NotificationRows {
 
     private NotificationRows() {}
 
-    private static @Nullable Instant deadline(Notification notification) {
+    static @Nullable Instant deadline(Notification notification) {
         return switch (notification) {
             case WaitingForAddress it -> it.deadline();
             case Sending it -> it.deadline();
@@ -82,6 +82,13 @@ final class NotificationRows {
     /** Those with one of the ids, and all that wait for the address of one of the users. */
     static List<Notification> load(Connection transaction, Collection<NotificationId> ids, Collection<UserId> users)
             throws SQLException {
+        if (users.isEmpty() && ids.size() == 2) {
+            // The ids of one order. Without arrays, PostgreSQL reuses its plan.
+            return TABLE.select(
+                    transaction,
+                    "notification_id in (?, ?)",
+                    ids.stream().map(NotificationId::value).toArray());
+        }
         return TABLE.select(
                 transaction,
                 BY_ID_OR_WAITING,

@@ -87,10 +87,12 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
                 case AboutOrder order -> order.touches().forEach(notifications::add);
             }
         }
-        var recipients = RECIPIENTS.lock(transaction, users).stream().collect(toMap(Recipient::userId, it -> it));
+        var locked = RECIPIENTS.deferLock(transaction, users);
+        var found = NotificationRows.load(transaction, notifications, news);
+        var recipients = locked.get().stream().collect(toMap(Recipient::userId, it -> it));
         // A notification of somebody who is not asked for belongs to an order with two users; saving it will be
         // refused.
-        NotificationRows.load(transaction, notifications, news).stream()
+        found.stream()
                 .collect(groupingBy(it -> it.notice().userId(), toMap(Notification::id, it -> it, (it, same) -> it)))
                 .forEach((user, theirs) -> recipients.computeIfPresent(
                         user, (id, it) -> new Recipient(id, it.contact(), Map.copyOf(theirs))));
@@ -117,6 +119,16 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
         }
         RECIPIENTS.save(transaction, recipients);
         NotificationRows.TABLE.save(transaction, notifications);
+    }
+
+    @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(Recipient recipient, Instant time) {
+        return recipient.notifications().values().stream().map(NotificationRows::deadline).anyMatch(it -> it != null && it.isBefore(time));
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class OrderEvents {
 
     /** Adds lines, in one statement; those of events that are there already are left out. */
     static void add(Connection transaction, List<Occurrence<OrderId>> occurrences) throws SQLException {
-        Sql.update(
+        Sql.defer(
                 transaction,
                 INSERT,
                 occurrences.getFirst().handledAt(),

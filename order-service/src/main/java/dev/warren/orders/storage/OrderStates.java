@@ -33,6 +33,11 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
             join orders on user_id = asked_by and idempotency_key = asked_key
             where idempotency_key is not null""".formatted(OrderRows.TABLE.names());
 
+    /** Without arrays, so that PostgreSQL reuses its plan. */
+    private static final String LOAD_BY_ONE_KEY =
+            "select ?::uuid as asked_id, %s from orders where user_id = ? and idempotency_key = ?"
+                    .formatted(OrderRows.TABLE.names());
+
     private static final String DUE = "select id from orders where deadline <= ? order by deadline limit ?";
 
     /** In key order, as batches of other instances lock them. */
@@ -63,19 +68,37 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
                 keyed.add(order.purchase());
             }
         }
+        var locked = OrderRows.TABLE.deferLock(transaction, ids);
         var orders = new HashMap<OrderId, Order>();
-        OrderRows.TABLE.lock(transaction, ids).forEach(order -> orders.put(order.id(), order));
-        if (!keyed.isEmpty()) {
-            Sql.select(
-                            transaction,
-                            LOAD_BY_KEY,
-                            row -> Map.entry(new OrderId(row.id("asked_id")), OrderRows.read(row)),
-                            Sql.array("uuid", keyed, it -> it.id().value()),
-                            Sql.array("uuid", keyed, it -> it.userId().value()),
-                            Sql.array("text", keyed, Purchase::idempotencyKey))
-                    .forEach(found -> orders.put(found.getKey(), found.getValue()));
-        }
+        placedBefore(transaction, keyed).forEach(found -> orders.put(found.getKey(), found.getValue()));
+        locked.get().forEach(order -> orders.putIfAbsent(order.id(), order));
         return orders;
+    }
+
+    /** The orders that have the same idempotency keys, by the id of the new order. */
+    private static List<Map.Entry<OrderId, Order>> placedBefore(Connection transaction, List<Purchase> keyed)
+            throws SQLException {
+        if (keyed.isEmpty()) {
+            return List.of();
+        }
+        Sql.Reader<Map.Entry<OrderId, Order>> reader =
+                row -> Map.entry(new OrderId(row.id("asked_id")), OrderRows.read(row));
+        Purchase first = keyed.getFirst();
+        return keyed.size() == 1
+                ? Sql.select(
+                        transaction,
+                        LOAD_BY_ONE_KEY,
+                        reader,
+                        first.id().value(),
+                        first.userId().value(),
+                        first.idempotencyKey())
+                : Sql.select(
+                        transaction,
+                        LOAD_BY_KEY,
+                        reader,
+                        Sql.array("uuid", keyed, it -> it.id().value()),
+                        Sql.array("uuid", keyed, it -> it.userId().value()),
+                        Sql.array("text", keyed, Purchase::idempotencyKey));
     }
 
     @Override
@@ -86,6 +109,16 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
     @Override
     public void record(Connection transaction, List<Occurrence<OrderId>> occurrences) throws SQLException {
         OrderEvents.add(transaction, occurrences);
+    }
+
+    @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(Order order, Instant time) {
+        return order instanceof Order.Open open && open.deadline().isBefore(time);
     }
 
     @Override

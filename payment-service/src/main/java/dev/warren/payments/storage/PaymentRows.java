@@ -155,7 +155,7 @@ final class PaymentRows {
         return known(payment) instanceof Active it ? it.isCancelled() : payment instanceof Tombstone;
     }
 
-    private static @Nullable Asking asking(Payment payment) {
+    static @Nullable Asking asking(Payment payment) {
         return known(payment) instanceof Active it ? it.asking() : null;
     }
 

@@ -51,6 +51,17 @@ public final class PaymentStates implements States<OrderId, Payment, PaymentInpu
     }
 
     @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(Payment payment, Instant time) {
+        var asking = PaymentRows.asking(payment);
+        return asking != null && asking.deadline().isBefore(time);
+    }
+
+    @Override
     public List<PaymentInput> due(Connection connection, Instant now, int limit) throws SQLException {
         return Sql.select(
                 connection,

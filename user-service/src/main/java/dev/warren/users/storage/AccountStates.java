@@ -20,6 +20,7 @@ import dev.warren.users.domain.UserInput.RegisterUser;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -67,15 +68,26 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
                 .map(UserId::value)
                 .collect(toSet());
         var accounts = new HashMap<UserId, Account>();
-        for (User user : UserRows.TABLE.lock(transaction, ids)) {
+        var users = UserRows.TABLE.deferLock(transaction, ids);
+        var reserved = reservations(transaction, inputs);
+        for (User user : users.get()) {
             accounts.put(user.id(), new Account(user.id(), user, Map.of()));
         }
-        reservations(transaction, inputs)
-                .forEach((userId, reservations) -> accounts.put(
+        reserved.forEach((userId, reservations) -> accounts.put(
                         userId, new Account(userId, of(userId, accounts).user(), reservations)));
         replays.forEach((asked, first) ->
                 accounts.put(asked, of(first.userId(), accounts).with(first)));
         return accounts;
+    }
+
+    @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(Account account, Instant time) {
+        return false;
     }
 
     private static Account of(UserId userId, Map<UserId, Account> accounts) {

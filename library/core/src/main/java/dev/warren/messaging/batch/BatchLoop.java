@@ -61,6 +61,9 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     /** The same while nobody waits for the outbox: what is confirmed then mostly leaves with the next batch, and takes no commit of its own. */
     private static final Duration IDLE_TICK = Duration.ofMillis(200);
 
+    /** How often a busy service deletes the outbox rows that the broker has confirmed. */
+    private static final Duration DELETION = Duration.ofMillis(250);
+
     /** Works for a third of the time at most, unless batches are full. */
     private static final int REST = 2;
 
@@ -83,6 +86,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     private final Outcomes<I, S> outcomes;
     private final Deadlines<I, S> deadlines;
     private final BatchTransaction<K, S, I, F> transaction;
+    private final BatchAcknowledgements acknowledgements;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Queue<Runnable> errands = new ConcurrentLinkedQueue<>();
@@ -107,6 +111,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         this.outcomes = new Outcomes<>(surroundings.meters(), service.participant(), machine.answerThreads());
         this.housekeeping = new Housekeeping<>(database, service.states(), outgoing, configuration.outbox());
         this.intake = new Intake<>(outgoing, housekeeping, outcomes, machine, batchSize);
+        this.acknowledgements = new BatchAcknowledgements(configuration.prefetch());
         this.deadlines = new Deadlines<>(service.states(), configuration.deadlineInterval(), machine.tracing());
         this.effects = service.effects()
                 .map(performer -> new EffectRunner<>(
@@ -117,7 +122,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                         (result, trace) -> intake.add(
                                 new Arrival.Result<>(result, machine.tracing().deciding(result, trace)))));
         this.transaction = new BatchTransaction<>(
-                service, messages, surroundings, deadlines, effects, outcomes, new Every(Duration.ofMillis(100)));
+                service, messages, surroundings, deadlines, effects, outcomes, housekeeping, new Every(DELETION));
     }
 
     public Commands<I, S> commands() {
@@ -169,11 +174,12 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         open();
         try {
             while (!isFinished()) {
-                round(housekeeping.isDraining() || stopping.getCount() == 0 ? TICK : IDLE_TICK);
+                process(housekeeping.isDraining() || stopping.getCount() == 0 ? TICK : IDLE_TICK);
                 Optional.ofNullable(errands.poll()).ifPresent(Runnable::run);
             }
         } finally {
             intake.close("the service is stopping", null);
+            acknowledgements.send();
         }
     }
 
@@ -205,6 +211,12 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
      * @throws InterruptedException when the service is stopped before the batch can be finished: the broker has it again
      */
     public void round(Duration wait) throws InterruptedException {
+        process(wait);
+        acknowledgements.send();
+    }
+
+    /** A round whose acknowledgement may wait for later batches. */
+    private void process(Duration wait) throws InterruptedException {
         var batch = intake.take(batchSize, wait, takesDeliveries());
         Instant begun = machine.clock().instant();
         boolean finished = false;
@@ -221,8 +233,10 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
             return;
         } finally {
             if (finished) {
-                intake.acknowledge(batch);
+                acknowledgements.add(batch);
+                acknowledgements.sendIfDue(machine.now());
             } else {
+                acknowledgements.send();
                 intake.giveBack(batch);
             }
         }
@@ -272,9 +286,6 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                 housekeeping.run(now);
                 transaction.commit(batch, due ? room(batch) : 0, now);
                 recovered();
-                if (!batch.isEmpty()) {
-                    housekeeping.decided();
-                }
                 return;
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
                 var kind = Failures.of(e);
@@ -334,7 +345,6 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
                 transaction.commitAlone(arrival, machine.now());
                 transaction.clear(one);
                 recovered();
-                housekeeping.decided();
                 return;
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
                 var kind = Failures.of(e);
@@ -445,6 +455,7 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     }
 
     private void pause() throws InterruptedException {
+        acknowledgements.send();
         if (machine.happens(stopping, backoff.next())) {
             throw new InterruptedException("The service stopped before the batch was finished");
         }

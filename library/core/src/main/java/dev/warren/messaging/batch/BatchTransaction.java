@@ -4,6 +4,7 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.BatchLoop.Surroundings;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         Deadlines<I, S> deadlines,
         Optional<EffectRunner<I, F>> effects,
         Outcomes<I, S> outcomes,
+        Housekeeping<S, I> housekeeping,
         Every deletion) {
 
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
@@ -60,10 +63,13 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         Fold<K, S, I, F> fold = null;
         Span span = committing(batch);
         try {
-            fold = database().run(transaction -> {
+            Sql.Work<Fold<K, S, I, F>> work = transaction -> {
                 database().outbox().delete(transaction, confirmed);
                 return store(transaction, batch, room, now);
-            });
+            };
+            fold = service.states().isPipelined()
+                    ? database().runPipelined(work)
+                    : database().run(work);
             span.end();
         } finally {
             if (fold == null) {
@@ -82,14 +88,15 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     Fold<K, S, I, F> store(Connection transaction, List<Arrival<I, S>> batch, int room, Instant now)
             throws SQLException {
         var states = service.states();
-        var arrivals = new ArrayList<>(unhandled(transaction, batch, now));
+        var fresh = database().inbox().deferInsert(transaction, inboxIds(batch), now);
+        var arrivals = new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get()));
         if (room > 0) {
             arrivals.addAll(deadlines.find(transaction, now, room));
         }
         var inputs = arrivals.stream().flatMap(it -> it.about().stream()).toList();
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.participant(), service.decider(), messages, loaded, now);
-        arrivals.forEach(fold::add);
+        withoutDuplicates(arrivals, fresh.get()).forEach(fold::add);
         database().inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
             states.save(transaction, fold.changes());
@@ -106,18 +113,21 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         return fold;
     }
 
-    /** The batch without the events whose effect is committed already, or that the batch holds twice. */
-    private List<Arrival<I, S>> unhandled(Connection transaction, List<Arrival<I, S>> batch, Instant now)
-            throws SQLException {
+    private List<UUID> inboxIds(List<Arrival<I, S>> batch) {
         var ids = new ArrayList<UUID>();
         for (var arrival : batch) {
             if (arrival instanceof Arrival.Event<I, S> event) {
                 ids.add(event.inboxId());
             }
         }
-        var fresh = new HashSet<>(database().inbox().insert(transaction, ids, now));
+        return ids;
+    }
+
+    /** The batch without the events whose effect is committed already, or that the batch holds twice. */
+    private List<Arrival<I, S>> withoutDuplicates(List<Arrival<I, S>> batch, Set<UUID> fresh) {
+        var left = new HashSet<>(fresh);
         return batch.stream()
-                .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event) || fresh.remove(event.inboxId()))
+                .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event) || left.remove(event.inboxId()))
                 .toList();
     }
 
@@ -131,6 +141,9 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             Instant committed = surroundings.machine().now();
             outcomes.tell(fold, batch, committed);
             fold.failedDeadlines().forEach(deadline -> deadlines.passOver(deadline, committed));
+            if (!batch.isEmpty()) {
+                housekeeping.decided(fold.changes(), committed);
+            }
             service.states().committed(fold.changes());
         } catch (RuntimeException e) {
             log.error("A post-commit callback failed; the batch itself was committed", e);

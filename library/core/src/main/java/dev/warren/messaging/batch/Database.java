@@ -3,6 +3,8 @@ package dev.warren.messaging.batch;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.JdbcTransactions;
+import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
@@ -33,6 +35,20 @@ public record Database(
             return result;
         });
         return result.getLast();
+    }
+
+    /** Like {@link #run}, with a connection on which statements can be {@linkplain Sql#defer deferred}. */
+    <T> T runPipelined(Sql.Work<T> work) throws SQLException {
+        return run(transaction -> {
+            var pipeline = new Pipeline(transaction);
+            T result = work.in(pipeline.connection());
+            if (transactions instanceof JdbcTransactions) {
+                pipeline.flushAndCommit();
+            } else {
+                pipeline.flush();
+            }
+            return result;
+        });
     }
 
     /** See {@link Availability#outage}. */

@@ -115,10 +115,19 @@ final class Housekeeping<S, I> {
         return deadlinesExpected;
     }
 
-    /** To be called whenever something was decided, which may have set a deadline; from any thread. */
+    /** To be called when a deadline may have been set outside a batch; from any thread. */
     void decided() {
         deadlinesExpected = true;
         stir();
+    }
+
+    /** To be called after a batch. The next look finds the deadlines that are not near. */
+    void decided(List<States.Change<S>> changes, Instant now) {
+        stir();
+        Instant near = now.plus(AHEAD);
+        if (changes.stream().anyMatch(it -> it.after() != null && states.hasDeadlineBefore(it.after(), near))) {
+            deadlinesExpected = true;
+        }
     }
 
     /** Ends the rest; from any thread. */
@@ -224,10 +233,12 @@ final class Housekeeping<S, I> {
                 : database.outbox().claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         if (due) {
             backlog = database.outbox().backlog(transaction, settings.capacity());
-            boolean isAnyNear = !states.due(transaction, now.plus(FAR), 1).isEmpty();
-            foundNothing = !stirred.getAndSet(false) && publishing && backlog.messages() == 0 && !isAnyNear;
+            foundNothing = !stirred.getAndSet(false)
+                    && publishing
+                    && backlog.messages() == 0
+                    && states.due(transaction, now.plus(FAR), 1).isEmpty();
             deadlinesExpected =
-                    isAnyNear && !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
+                    !foundNothing && !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
             overdue = deadlinesExpected
                     ? states.due(transaction, now, OVERDUE_COUNTED).size()
                     : 0;

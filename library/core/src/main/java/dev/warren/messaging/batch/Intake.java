@@ -1,7 +1,6 @@
 package dev.warren.messaging.batch;
 
 import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.broker.Delivery;
@@ -10,19 +9,15 @@ import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
 import io.opentelemetry.context.Context;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What has arrived and waits for its batch. Deliveries are bounded by the consumer's prefetch, commands here. Thread-safe.
@@ -30,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>A command is either taken or refused, whenever the service stops or loses its database: none is left without an answer.
  */
 final class Intake<I, S> implements Commands<I, S> {
-
-    private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
@@ -197,34 +190,6 @@ final class Intake<I, S> implements Commands<I, S> {
             heldBack.removeIf(Intake::isStale);
         }
         batch.removeIf(arrival -> arrival.delivered().isPresent() && heldBack.add(arrival));
-    }
-
-    void acknowledge(List<Arrival<I, S>> batch) {
-        var highest = new LinkedHashMap<Channel, Long>();
-        for (var arrival : batch) {
-            Routed routed = arrival.routed();
-            if (routed != null) {
-                routed.finish();
-            } else {
-                arrival.delivered().ifPresent(it -> highest.put(it.channel(), it.tag()));
-            }
-        }
-        highest.forEach((channel, tag) -> {
-            try {
-                channel.basicAck(tag, true);
-                for (var arrival : batch) {
-                    if (arrival instanceof Arrival.Skipped<I, S> skipped
-                            && skipped.delivery().channel() == channel) {
-                        skipped.acknowledged().run();
-                    }
-                }
-            } catch (IOException | ShutdownSignalException e) {
-                // The broker delivers again what it had not heard of, and the inbox skips it.
-                log.debug(
-                        "Could not acknowledge messages because the channel is closed; they will be redelivered: {}",
-                        e.getMessage());
-            }
-        });
     }
 
     /** Closes the channels of a batch that is not finished: the broker delivers it again. */

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -49,6 +50,16 @@ public final class Sql {
     public interface Work<T> {
         T in(Connection transaction) throws SQLException;
     }
+
+    /** The result of a statement that may not have been sent yet. It is valid until the transaction ends. */
+    @FunctionalInterface
+    public interface Deferred<T> {
+        /** Sends the statement if necessary, and blocks until its result is known. */
+        T get() throws SQLException;
+    }
+
+    /** A value that is always bound as text, even if it is null, so that a prepared statement stays valid. */
+    record Text(@Nullable String value) {}
 
     private Sql() {}
 
@@ -101,6 +112,9 @@ public final class Sql {
 
     /** Runs a statement such as an insert, update or delete, and returns the number of affected rows. */
     public static int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+        if (connection instanceof Pipeline.Pipelined pipelined) {
+            return pipelined.pipeline().add(sql, null, values).count();
+        }
         try (var statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             return statement.executeUpdate();
@@ -108,6 +122,31 @@ public final class Sql {
             Availability.discardIfReadOnly(connection, e);
             throw e;
         }
+    }
+
+    /**
+     * Like {@link #update}, but in a {@linkplain dev.warren.messaging.States#isPipelined pipelined} transaction, the
+     * statement is sent together with the next one or with the commit, which then throws if this one fails.
+     */
+    public static void defer(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+        if (connection instanceof Pipeline.Pipelined pipelined) {
+            pipelined.pipeline().add(sql, null, values);
+        } else {
+            update(connection, sql, values);
+        }
+    }
+
+    /**
+     * Like {@code select}, but in a {@linkplain dev.warren.messaging.States#isPipelined pipelined} transaction, the
+     * query is sent together with the next statement, or when its result is requested.
+     */
+    public static <T> Deferred<List<T>> deferSelect(
+            Connection connection, String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+        if (connection instanceof Pipeline.Pipelined pipelined) {
+            return pipelined.pipeline().add(sql, reader, values);
+        }
+        var rows = select(connection, sql, reader, values);
+        return () -> rows;
     }
 
     /** Runs a query on a connection from the data source, closes the connection, and returns all rows. */
@@ -121,6 +160,9 @@ public final class Sql {
     /** Runs a query on the given connection and returns all rows. */
     public static <T> List<T> select(Connection connection, String sql, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
+        if (connection instanceof Pipeline.Pipelined pipelined) {
+            return pipelined.pipeline().add(sql, reader, values).get();
+        }
         try (var statement = connection.prepareStatement(sql)) {
             return read(statement, reader, values);
         } catch (SQLException e) {
@@ -161,8 +203,12 @@ public final class Sql {
     private static <T> List<T> read(PreparedStatement statement, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
         bind(statement, values);
+        return rows(statement.executeQuery(), reader);
+    }
+
+    static <T> List<T> rows(ResultSet rows, Reader<T> reader) throws SQLException {
         var all = new ArrayList<T>();
-        try (var rows = statement.executeQuery()) {
+        try (rows) {
             while (rows.next()) {
                 all.add(reader.read(new Row(rows)));
             }
@@ -170,10 +216,11 @@ public final class Sql {
         return all;
     }
 
-    private static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+    static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             switch (values[i]) {
                 case Instant time -> statement.setObject(i + 1, time.atOffset(ZoneOffset.UTC));
+                case Text text -> statement.setString(i + 1, text.value());
                 case Enum<?> constant -> statement.setString(i + 1, constant.name());
                 case byte[] bytes -> statement.setBinaryStream(i + 1, new ByteArrayInputStream(bytes), bytes.length);
                 case Values array ->

@@ -8,13 +8,16 @@ import dev.warren.messaging.States.Change;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps objects to the rows of one table, for implementations of {@link dev.warren.messaging.States}. It writes any
@@ -41,9 +44,12 @@ public final class Table<T> {
     private final List<Column<T>> written;
     private final List<Column<T>> updated;
     private final String select;
-    private final String lock;
-    private final String insert;
-    private final String update;
+    private final Variants lock;
+    private final Variants insert;
+    private final Variants update;
+
+    /** PostgreSQL plans a lookup by an array again for each execution, but reuses the plan for a single key. */
+    private record Variants(String one, String many) {}
 
     /**
      * Defines the mapping for an existing table.
@@ -65,17 +71,19 @@ public final class Table<T> {
                         Stream.of(columns.getFirst()), written.stream().skip(1).filter(it -> !it.isFixed()))
                 .toList();
         this.select = "select %s from %s where ".formatted(names(), name);
-        this.lock = "%1$s = any(?) order by %1$s for update".formatted(key);
-        // In the order of the keys: two instances that insert the same rows meet at the first and not crosswise.
-        this.insert = "insert into %s (%s) select * from unnest(%s) order by 1"
-                .formatted(name, each(written, "%s"), each(written, "?::%2$s[]"));
-        this.update = "update %1$s set %2$s from unnest(%3$s) as new (%4$s) where %1$s.%5$s = new.%5$s"
+        this.lock = new Variants(
+                select + key + " = ? for update", select + "%1$s = any(?) order by %1$s for update".formatted(key));
+        String into = "insert into %s (%s) ".formatted(name, each(written, "%s"));
+        this.insert = new Variants(
+                into + "values (%s)".formatted(each(written, "?::%2$s")),
+                // In the order of the keys: two instances that insert the same rows meet at the first and not crosswise.
+                into + "select * from unnest(%s) order by 1".formatted(each(written, "?::%2$s[]")));
+        String from = "update %1$s set %2$s from %%s as new (%3$s) where %1$s.%4$s = new.%4$s"
                 .formatted(
-                        name,
-                        each(updated.subList(1, updated.size()), "%1$s = new.%1$s"),
-                        each(updated, "?::%2$s[]"),
-                        each(updated, "%s"),
-                        key);
+                        name, each(updated.subList(1, updated.size()), "%1$s = new.%1$s"), each(updated, "%s"), key);
+        this.update = new Variants(
+                from.formatted("(values (%s))".formatted(each(updated, "?::%2$s"))),
+                from.formatted("unnest(%s)".formatted(each(updated, "?::%2$s[]"))));
     }
 
     /**
@@ -120,7 +128,17 @@ public final class Table<T> {
      * deadlocks. If there are no keys, no query is run.
      */
     public List<T> lock(Connection transaction, Collection<UUID> keys) throws SQLException {
-        return keys.isEmpty() ? List.of() : select(transaction, lock, Sql.array("uuid", keys, it -> it));
+        return deferLock(transaction, keys).get();
+    }
+
+    /** Like {@link #lock}, but the query may be sent together with the next one; see {@link Sql#deferSelect}. */
+    public Sql.Deferred<List<T>> deferLock(Connection transaction, Collection<UUID> keys) throws SQLException {
+        return switch (keys.size()) {
+            case 0 -> List::of;
+            case 1 ->
+                Sql.deferSelect(transaction, lock.one(), reader, keys.iterator().next());
+            default -> Sql.deferSelect(transaction, lock.many(), reader, Sql.ids(keys));
+        };
     }
 
     /**
@@ -156,7 +174,7 @@ public final class Table<T> {
     /**
      * Inserts the new rows with one statement and updates the changed rows with another. Inserting a key that already
      * exists fails with a unique violation. A change is skipped if its new state is null or equals the previous state;
-     * rows are never deleted.
+     * rows are never deleted. Both statements are {@linkplain Sql#defer deferred}.
      */
     public void save(Connection transaction, Collection<Change<T>> changes) throws SQLException {
         var changed = changes.stream()
@@ -174,15 +192,20 @@ public final class Table<T> {
                 changed.stream().filter(it -> it.before() != null).toList());
     }
 
-    private void write(Connection transaction, String sql, List<Column<T>> columns, List<Change<T>> rows)
+    private void write(Connection transaction, Variants sql, List<Column<T>> columns, List<Change<T>> rows)
             throws SQLException {
-        if (!rows.isEmpty()) {
-            Sql.update(
-                    transaction,
-                    sql,
-                    columns.stream()
-                            .map(it -> Sql.array(it.type(), rows, it.value()))
-                            .toArray());
+        if (rows.size() == 1) {
+            var values = columns.stream().map(it -> text(it.value().apply(rows.getFirst())));
+            Sql.defer(transaction, sql.one(), values.toArray());
+        } else if (!rows.isEmpty()) {
+            var arrays = columns.stream().map(it -> Sql.array(it.type(), rows, it.value()));
+            Sql.defer(transaction, sql.many(), arrays.toArray());
         }
+    }
+
+    /** The same text that the driver sends for an element of an array. */
+    private static Sql.Text text(@Nullable Object value) {
+        return new Sql.Text(
+                value instanceof byte[] bytes ? "\\x" + HexFormat.of().formatHex(bytes) : Objects.toString(value, null));
     }
 }

@@ -23,6 +23,6 @@ public interface Transactions {
 
     /** Returns an implementation that uses plain JDBC; see {@link Sql#transact}. */
     static Transactions of(DataSource database) {
-        return work -> Sql.transact(database, work);
+        return new JdbcTransactions(database);
     }
 }

@@ -27,6 +27,7 @@ final class Drain implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
     private static final int AT_ONCE = 100;
     private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int TICKS_WHILE_BUSY = 10;
     private static final int TICKS_AT_REST = 30;
     private static final Duration STOP = Duration.ofSeconds(1);
 
@@ -55,8 +56,8 @@ final class Drain implements AutoCloseable {
         for (long tick = 1; !stopping.isDone(); tick++) {
             List<Delivery> batch = take();
             // What another instance has stored is counted later.
-            boolean isQuiet = batch.isEmpty() && isCounted && letters.parked() == 0 && isAtRest.getAsBoolean();
-            if (!isQuiet || tick % TICKS_AT_REST == 0) {
+            boolean isQuiet = batch.isEmpty() && isCounted && letters.parked() == 0;
+            if (!isQuiet || tick % (isAtRest.getAsBoolean() ? TICKS_AT_REST : TICKS_WHILE_BUSY) == 0) {
                 drain(batch);
                 isCounted = batch.isEmpty();
             }

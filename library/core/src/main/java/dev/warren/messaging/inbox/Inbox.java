@@ -27,11 +27,25 @@ public class Inbox {
             on conflict do nothing
             returning message_id""";
 
+    private static final String INSERT_ONE =
+            "insert into inbox (handled_at, message_id) values (?, ?) on conflict do nothing returning message_id";
+
     /** Records ids as handled and returns those that were not there before. */
     public Set<UUID> insert(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
-        return ids.isEmpty()
-                ? Set.of()
-                : new HashSet<>(Sql.select(transaction, INSERT, row -> row.id("message_id"), now, Sql.ids(ids)));
+        return deferInsert(transaction, ids, now).get();
+    }
+
+    /** Like {@link #insert}, but the statement may be sent together with the next one. */
+    public Sql.Deferred<Set<UUID>> deferInsert(Connection transaction, Collection<UUID> ids, Instant now)
+            throws SQLException {
+        if (ids.isEmpty()) {
+            return Set::of;
+        }
+        Sql.Reader<UUID> id = row -> row.id("message_id");
+        var inserted = ids.size() == 1
+                ? Sql.deferSelect(transaction, INSERT_ONE, id, now, ids.iterator().next())
+                : Sql.deferSelect(transaction, INSERT, id, now, Sql.ids(ids));
+        return () -> new HashSet<>(inserted.get());
     }
 
     /** Returns whether the transaction sees all of these ids as handled. */
@@ -43,7 +57,7 @@ public class Inbox {
     /** Forgets ids whose messages were not handled after all, so that they are when they come again. */
     public void remove(Connection transaction, Collection<UUID> ids) throws SQLException {
         if (!ids.isEmpty()) {
-            Sql.update(transaction, "delete from inbox where message_id = any(?)", Sql.ids(ids));
+            Sql.defer(transaction, "delete from inbox where message_id = any(?)", Sql.ids(ids));
         }
     }
 }

@@ -72,7 +72,7 @@ public class Outbox {
             }
         }
         if (!small.isEmpty()) {
-            Sql.update(
+            Sql.defer(
                     transaction,
                     INSERT,
                     now,
@@ -110,7 +110,7 @@ public class Outbox {
 
     private static void insert(Connection transaction, String sql, Message message, Instant said, Instant claimed)
             throws SQLException {
-        Sql.update(
+        Sql.defer(
                 transaction,
                 sql,
                 message.id(),
@@ -128,7 +128,7 @@ public class Outbox {
 
     public void delete(Connection transaction, Collection<UUID> confirmed) throws SQLException {
         if (!confirmed.isEmpty()) {
-            Sql.update(transaction, "delete from outbox where id = any(?)", Sql.ids(confirmed));
+            Sql.defer(transaction, "delete from outbox where id = any(?)", Sql.ids(confirmed));
         }
     }
 

@@ -131,20 +131,21 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
     }
 
-    /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
-    boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
-        return write(transaction, INSERT + " on conflict do nothing", List.of(change)) == 1;
+    private void write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
+        if (!changes.isEmpty()) {
+            Sql.defer(transaction, sql, arrays(changes));
+        }
     }
 
-    private int write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
-        if (changes.isEmpty()) {
-            return 0;
-        }
+    /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
+    boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
+        return Sql.update(transaction, INSERT + " on conflict do nothing", arrays(List.of(change))) == 1;
+    }
+
+    private Object[] arrays(List<Change<StoredSaga>> changes) {
         var sagas = changes.stream().map(Change::after).toList();
         var columns = changes.stream().map(this::columns).toList();
-        return Sql.update(
-                transaction,
-                sql,
+        return new Object[] {
                 texts(sagas, it -> it.key().saga()),
                 texts(sagas, it -> it.key().key()),
                 texts(sagas, StoredSaga::status),
@@ -160,7 +161,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                 texts(columns, Program.Columns::data),
                 texts(columns, Program.Columns::progress),
                 texts(changes, Change::step),
-                texts(sagas, it -> History.write(it.newHistory())));
+                texts(sagas, it -> History.write(it.newHistory()))};
     }
 
     private Program<Object, Object, Object> program(StoredSaga saga) {
@@ -194,6 +195,16 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
             }
         }
         return new Sql.Values("int8", millis);
+    }
+
+    @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(StoredSaga saga, Instant time) {
+        return saga.deadline() != null && saga.deadline().isBefore(time);
     }
 
     @Override

@@ -118,7 +118,15 @@ class HousekeepingTest implements States<String, String, String> {
     }
 
     @Test
-    void so_does_a_message_that_another_has_left_behind() throws SQLException {
+    void only_a_near_deadline_makes_a_batch_start_the_deadline_scan() {
+        housekeeping.decided(List.of(new Change<>(null, now.plusSeconds(30).toString())), now);
+        assertThat(housekeeping.expectsDeadlines()).isFalse();
+        housekeeping.decided(List.of(new Change<>(null, now.plusSeconds(1).toString())), now);
+        assertThat(housekeeping.expectsDeadlines()).isTrue();
+    }
+
+    @Test
+    void a_message_that_another_instance_left_behind_ends_the_rest() throws SQLException {
         waiting = 1;
         looksWithin(4);
         assertThat(looksWithin(10)).isEqualTo(10);
@@ -147,6 +155,11 @@ class HousekeepingTest implements States<String, String, String> {
     @Override
     public List<String> due(Connection connection, Instant by, int limit) {
         return deadline.isAfter(by) ? List.of() : List.of("passed");
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(String state, Instant time) {
+        return Instant.parse(state).isBefore(time);
     }
 
     @Override

@@ -68,6 +68,68 @@ class TableIT {
         assertThat(MEMBERS.steps(connection, List.of(ADA.id(), NOBODY.id()))).isEqualTo(Map.of(ADA.id(), "second"));
     }
 
+    @Test
+    void one_row_and_several_rows_are_stored_alike() throws SQLException {
+        MEMBERS.save(connection, List.of(new Change<>(null, ADA)));
+        MEMBERS.save(connection, List.of(new Change<>(null, NOBODY)));
+        assertThat(MEMBERS.lock(connection, List.of(ADA.id()))).containsExactly(ADA);
+        assertThat(MEMBERS.lock(connection, List.of(NOBODY.id()))).containsExactly(NOBODY);
+
+        MEMBERS.save(connection, List.of(new Change<>(ADA, ADA.with(5)), new Change<>(NOBODY, NOBODY.with(6))));
+        assertThat(lock()).containsExactly(ADA.with(5), NOBODY.with(6));
+    }
+
+    @Test
+    void the_plans_for_one_row_are_reused_in_a_large_table() throws SQLException {
+        Sql.update(connection, "insert into members (id) select gen_random_uuid() from generate_series(1, 20000)");
+        Sql.update(connection, "analyze members");
+        MEMBERS.save(connection, List.of(new Change<>(null, ADA)));
+        for (int points = 2; points < 20; points++) {
+            MEMBERS.lock(connection, List.of(ADA.id()));
+            MEMBERS.save(connection, List.of(new Change<>(ADA, ADA.with(points), points % 2 == 0 ? null : "step")));
+        }
+
+        String reused = "select left(statement, 6) as verb from pg_prepared_statements where generic_plans > 5";
+        assertThat(Sql.select(connection, reused, row -> row.text("verb")))
+                .containsExactlyInAnyOrder("select", "update");
+    }
+
+    @Test
+    void a_pipeline_keeps_the_order_of_statements_even_with_plain_jdbc() throws SQLException {
+        connection.setAutoCommit(false);
+        Connection pipelined = new Pipeline(connection).connection();
+        MEMBERS.save(pipelined, List.of(new Change<>(null, ADA)));
+        try (var count = pipelined.prepareStatement("select count(*) from members")) {
+            MEMBERS.save(pipelined, List.of(new Change<>(null, NOBODY)));
+            assertThat(Sql.rows(count.executeQuery(), row -> row.number("count")))
+                    .containsExactly(2L);
+        }
+    }
+
+    @Test
+    void a_deferred_statement_that_fails_prevents_the_commit() throws SQLException {
+        connection.setAutoCommit(false);
+        var pipeline = new Pipeline(connection);
+        Sql.defer(pipeline.connection(), "insert into members (id) values (?) -- twice", ADA.id());
+        MEMBERS.save(pipeline.connection(), List.of(new Change<>(null, ADA)));
+
+        assertThatThrownBy(pipeline::flushAndCommit)
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23505"));
+        connection.rollback();
+        assertThat(lock()).isEmpty();
+    }
+
+    @Test
+    void a_query_that_was_sent_with_a_failed_statement_has_no_result() throws SQLException {
+        connection.setAutoCommit(false);
+        Connection pipelined = new Pipeline(connection).connection();
+        var locked = MEMBERS.deferLock(pipelined, List.of(ADA.id()));
+
+        assertThatThrownBy(() -> Sql.update(pipelined, "delete from missing")).isInstanceOf(SQLException.class);
+        assertThatThrownBy(locked::get).hasMessageContaining("sent together with one that failed");
+    }
+
     private List<Member> lock() throws SQLException {
         return MEMBERS.lock(connection, List.of(NOBODY.id(), ADA.id(), new UUID(0, 3)));
     }

@@ -8,6 +8,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A port in front of a server that a test can shut: connections are cut and new ones refused, as if the server were away. Much
@@ -19,6 +21,7 @@ public final class Doorway implements AutoCloseable {
     private final int serverPort;
     private final int port;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final AtomicLong roundTrips = new AtomicLong();
     private ServerSocket entrance;
 
     public Doorway(String host, int serverPort) {
@@ -31,6 +34,11 @@ public final class Doorway implements AutoCloseable {
 
     public int port() {
         return port;
+    }
+
+    /** How often a client has sent something after the server had answered. */
+    long roundTrips() {
+        return roundTrips.get();
     }
 
     public synchronized void open() {
@@ -80,8 +88,10 @@ public final class Doorway implements AutoCloseable {
                     if (through.isClosed()) {
                         cut();
                     }
-                    Thread.ofVirtual().start(() -> pump(client, server));
-                    Thread.ofVirtual().start(() -> pump(server, client));
+                    var answered = new AtomicBoolean(true);
+                    Runnable sent = () -> roundTrips.addAndGet(answered.getAndSet(false) ? 1 : 0);
+                    Thread.ofVirtual().start(() -> pump(client, server, sent));
+                    Thread.ofVirtual().start(() -> pump(server, client, () -> answered.set(true)));
                 }
             } catch (IOException e) {
                 close(through);
@@ -89,9 +99,13 @@ public final class Doorway implements AutoCloseable {
         });
     }
 
-    private void pump(Socket from, Socket to) {
+    private void pump(Socket from, Socket to, Runnable beforeForwarding) {
         try {
-            from.getInputStream().transferTo(to.getOutputStream());
+            var buffer = new byte[16_384];
+            for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                beforeForwarding.run();
+                to.getOutputStream().write(buffer, 0, length);
+            }
         } catch (IOException e) {
             // Cut: the other side is to notice, too.
         }

@@ -41,6 +41,16 @@ final class Tallies implements States<UUID, Tally, TallyInput> {
     }
 
     @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
+    @Override
+    public boolean hasDeadlineBefore(Tally tally, Instant time) {
+        return tally.deadline() != null && tally.deadline().isBefore(time);
+    }
+
+    @Override
     public List<TallyInput> due(Connection connection, Instant now, int limit) throws SQLException {
         String due = "select id from tallies where deadline <= ? order by deadline limit ?";
         return Sql.select(connection, due, row -> new TimePassed(row.id("id")), now, limit);

@@ -3,6 +3,7 @@ package dev.warren.simulation.internal;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.batch.Database;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
@@ -144,13 +145,13 @@ public final class MemoryDatabase {
 
     private final class MemoryInbox extends Inbox {
         @Override
-        public Set<UUID> insert(Connection transaction, Collection<UUID> ids, Instant now) {
+        public Sql.Deferred<Set<UUID>> deferInsert(Connection transaction, Collection<UUID> ids, Instant now) {
             var fresh = new LinkedHashSet<>(ids);
             fresh.removeAll(inbox);
             if (!fresh.isEmpty()) {
                 change(() -> inbox.addAll(fresh));
             }
-            return fresh;
+            return () -> fresh;
         }
 
         @Override

@@ -42,7 +42,8 @@ final class SimulatedLedger {
     private static final String ENTER = """
             insert into simulated_provider_ledger (key, kind, reference, amount_minor, currency, method)
             select * from unnest(?::text[], ?::text[], ?::text[], ?::bigint[], ?::text[], ?::text[])
-            on conflict (key) do nothing""";
+            on conflict (key) do nothing
+            returning key, reference, kind, amount_minor, currency""";
 
     private static final String REFUND = """
             insert into simulated_provider_ledger
@@ -114,7 +115,7 @@ final class SimulatedLedger {
 
     private List<Entry> enter(List<NewEntry> entries) {
         return withConnection(connection -> {
-            Sql.update(
+            var found = booked(
                     connection,
                     ENTER,
                     Sql.array("text", entries, NewEntry::key),
@@ -123,7 +124,10 @@ final class SimulatedLedger {
                     Sql.array("bigint", entries, NewEntry::amountMinor),
                     Sql.array("text", entries, it -> it.currency().getCode()),
                     Sql.array("text", entries, NewEntry::method));
-            var found = find(connection, entries.stream().map(NewEntry::key).toList());
+            var earlier = entries.stream().filter(it -> !found.containsKey(it.key())).toList();
+            if (!earlier.isEmpty()) {
+                found.putAll(booked(connection, FIND, Sql.array("text", earlier, NewEntry::key)));
+            }
             return entries.stream()
                     .map(it -> Optional.ofNullable(found.get(it.key()))
                             .orElseThrow()
@@ -176,18 +180,18 @@ final class SimulatedLedger {
         }
     }
 
-    private static Map<String, Booked> find(Connection connection, List<String> keys) throws SQLException {
+    private static Map<String, Booked> booked(Connection connection, String sql, Object... values) throws SQLException {
         var found = new HashMap<String, Booked>();
         Sql.select(
                 connection,
-                FIND,
+                sql,
                 row -> found.put(
                         row.text("key"),
                         new Booked(
                                 row.text("reference"),
                                 row.text("kind").equals("DECLINE"),
                                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("amount_minor")))),
-                Sql.array("text", keys, it -> it));
+                values);
         return found;
     }
 

@@ -11,6 +11,7 @@ import dev.warren.messaging.Effects;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.Database;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.outbox.Flight;
@@ -64,8 +65,8 @@ enum Mutant {
     }),
     KEEPS_NO_INBOX(inbox(kept -> new Inbox() {
         @Override
-        public Set<UUID> insert(Connection transaction, Collection<UUID> ids, Instant now) {
-            return new LinkedHashSet<>(ids);
+        public Sql.Deferred<Set<UUID>> deferInsert(Connection transaction, Collection<UUID> ids, Instant now) {
+            return () -> new LinkedHashSet<>(ids);
         }
 
         @Override
