@@ -5,10 +5,11 @@ import dev.warren.local.Await;
 import dev.warren.local.LocalException;
 import dev.warren.system.bench.PerfTest.Limit;
 import dev.warren.system.check.Limits;
+import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.check.collect.Shares;
+import dev.warren.system.launcher.Home;
 import dev.warren.system.load.Customers;
-import dev.warren.system.rig.Site;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Measures systems. Every method blocks for minutes, and leaves the orders that it has placed. */
 public record Bench(Plan plan, Progress progress) {
@@ -43,14 +45,28 @@ public record Bench(Plan plan, Progress progress) {
                 subject.channel(),
                 runs,
                 List.of(),
+                List.of(),
                 Books.check(subject));
     }
 
-    /** A system of its own, ended afterwards, which at first records notifications and then sends them. */
-    public Measurement ofItsOwn(Site site) throws IOException, InterruptedException {
+    /**
+     * Measures an isolated system and stops it: directly, then through the database proxies, then with email.
+     *
+     * @param delay what the proxies add to each database round trip
+     */
+    Measurement ofItsOwn(Home home, Duration delay) throws IOException, InterruptedException {
         progress.begins("starting an isolated system", 1);
-        try (var system = OwnSystem.at(site)) {
+        Path folder = home.local().resolve("bench");
+        try (var system = new OwnSystem(new LocalDeployment(home.project(), folder, home.programs()), folder)) {
+            system.start(true);
             var measurement = of(system.subject());
+            var throughProxies = new ProxiedStints(system, new Stints(system.subject(), plan, progress), delay);
+            throughProxies.begin();
+            var proxied = new ArrayList<Proxied>();
+            for (int run = 0; run < plan.runs(); run++) {
+                proxied.add(throughProxies.measure(plan.lasting()));
+            }
+            throughProxies.end();
             progress.begins("switching to email", 1);
             system.sendMails();
             var stints = new Stints(system.subject(), plan, progress);
@@ -60,7 +76,7 @@ public record Bench(Plan plan, Progress progress) {
                 withMails.add(stints.measure(Stint.closed("with email", plan.orders())));
             }
             progress.begins("checking consistency again", 1);
-            return measurement.with(withMails, Books.check(system.subject()));
+            return measurement.with(proxied, withMails, Books.check(system.subject()));
         }
     }
 
@@ -83,10 +99,26 @@ public record Bench(Plan plan, Progress progress) {
 
         /** @param steps how many are done */
         void done(int steps);
+
+        /** Returns a view that puts the name of a build before each part. */
+        default Progress prefixed(String name) {
+            Progress all = this;
+            return new Progress() {
+                @Override
+                public void begins(String what, int steps) {
+                    all.begins(name + ": " + what, steps);
+                }
+
+                @Override
+                public void done(int steps) {
+                    all.done(steps);
+                }
+            };
+        }
     }
 
     /** What figures were measured on, and how busy it was before. */
-    private static final class Machine {
+    static final class Machine {
         private static final Path PROCESSOR = Path.of("/proc/cpuinfo");
 
         private Machine() {}
@@ -134,10 +166,19 @@ public record Bench(Plan plan, Progress progress) {
          * @return what is wrong with them, or why that cannot be told: what was measured is worth telling all the same
          */
         static List<String> check(Subject subject) {
+            return check(subject, violation -> true);
+        }
+
+        /** @param applies selects the violations to report */
+        static List<String> check(Subject subject, Predicate<Violation> applies) {
             var findings = new ArrayList<String>();
             new Quiescence(subject.live(), subject.figuresAge()).await(REST).forEach(it -> findings.add(it.toString()));
             try {
-                Shares.check(subject.live(), Limits.DEFAULT, it -> findings.add(it.toString()));
+                Shares.check(subject.live(), Limits.DEFAULT, it -> {
+                    if (applies.test(it)) {
+                        findings.add(it.toString());
+                    }
+                });
             } catch (LocalException e) {
                 findings.add(e.getMessage());
             }

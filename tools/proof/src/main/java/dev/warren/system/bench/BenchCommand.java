@@ -1,27 +1,32 @@
 package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.LocalException;
+import dev.warren.system.bench.Comparison.Phase;
 import dev.warren.system.commands.WritingCommand;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
-import dev.warren.system.rig.Site;
 import dev.warren.system.text.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import me.tongfei.progressbar.ProgressBar;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures a system of its own, or the running one. */
+/** Measures an isolated system or the running one, or compares two builds. */
 @Command(
         name = "bench",
         description = "Measure orders per second, latency and CPU time per order, and compare the throughput"
-                + " with the broker's limit.",
+                + " with the broker's limit or with another build.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:The measurement completed and the consistency check passed.",
@@ -33,8 +38,28 @@ public final class BenchCommand extends WritingCommand {
     /** Seconds: one to warm up, one that counts, and the last, which PerfTest need not tell of. */
     private static final int SHORTEST_PERF_TEST = 3;
 
-    /** Five seconds is the broker's own choice. */
-    private static final Duration FIGURES_AGE = Duration.ofSeconds(6);
+    private static final int LONGEST_DELAY_MILLIS = 20;
+
+    @Option(
+            names = "--against",
+            paramLabel = "REVISION",
+            description = "Compare with another build: a git revision, or a folder with a built checkout. Both builds"
+                    + " are measured in turn.")
+    private @Nullable String against;
+
+    @Option(
+            names = "--phases",
+            split = ",",
+            paramLabel = "PHASE",
+            description = "With --against, the phases to run: saturated, rates and proxy (default: all).")
+    private @Nullable List<String> phases;
+
+    @Option(
+            names = "--database-delay",
+            paramLabel = "MILLISECONDS",
+            description = "Delay that a proxy adds to each database round trip while the round trips are counted,"
+                    + " 0 to " + LONGEST_DELAY_MILLIS + " (default: 1).")
+    private @Nullable String databaseDelay;
 
     @Option(
             names = "--running",
@@ -71,15 +96,13 @@ public final class BenchCommand extends WritingCommand {
             names = "--rates",
             split = ",",
             paramLabel = "ORDERS/S",
-            defaultValue = "50,500",
-            description = "Fixed order rates at which to measure latency (default: ${DEFAULT-VALUE}).")
-    private List<Integer> rates = List.of();
+            description = "Fixed order rates at which to measure latency (default: 50,500; 10,50 with --against).")
+    private @Nullable List<Integer> rates;
 
     @Option(
             names = "--seconds",
-            defaultValue = "20",
-            description = "Seconds to measure at each rate (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+            description = "Seconds to measure at each rate (default: 20; 15 with --against).")
+    private @Nullable Integer seconds;
 
     @Option(
             names = "--perf-test-seconds",
@@ -90,10 +113,9 @@ public final class BenchCommand extends WritingCommand {
 
     @Option(
             names = "--runs",
-            defaultValue = "1",
             description =
-                    "Number of times to run the measurement; the results are medians (default: ${DEFAULT-VALUE}).")
-    private int runs;
+                    "Number of times to run the measurement; the results are medians (default: 1; 3 with --against).")
+    private @Nullable Integer runs;
 
     @Option(
             names = "--at-rest",
@@ -107,6 +129,10 @@ public final class BenchCommand extends WritingCommand {
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = out();
         Home home = Home.here();
+        requireCompatibleOptions();
+        if (against != null) {
+            return compare(home, against);
+        }
         if (atRest) {
             Rest rest = Rest.of(subject(Running.in(home)), plan().lasting());
             rest.lines().forEach(out::println);
@@ -118,8 +144,7 @@ public final class BenchCommand extends WritingCommand {
         Measurement measurement;
         try (var shown = new Shown()) {
             var bench = new Bench(plan(), shown);
-            var site = new Site(home.project(), home.local().resolve("bench"), home.programs(), Map.of());
-            measurement = running ? bench.of(subject(Running.in(home))) : bench.ofItsOwn(site);
+            measurement = running ? bench.of(subject(Running.in(home))) : bench.ofItsOwn(home, delay());
         }
         measurement.lines().forEach(out::println);
         Path report = new Report(measurement).write(home.project().resolve("bench/results"));
@@ -130,6 +155,63 @@ public final class BenchCommand extends WritingCommand {
         return measurement.findings().isEmpty() ? 0 : 1;
     }
 
+    private int compare(Home home, String other) throws IOException, InterruptedException {
+        PrintWriter out = out();
+        ComparisonReport report;
+        try (var shown = new Shown()) {
+            var comparison = new Comparison(plan(), phases(), delay(), shown);
+            report = comparison.of(home, Build.of(other, home.project(), home.local().resolve("builds"), out::println));
+        }
+        report.lines().forEach(out::println);
+        out.println("report: " + home.project().relativize(report.write(home.project().resolve("bench/results"))));
+        if (json) {
+            out.println(report.json());
+        }
+        return report.findings().isEmpty() ? 0 : 1;
+    }
+
+    private void requireCompatibleOptions() {
+        if ((running || atRest) && (against != null || databaseDelay != null)) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    "%s needs an isolated system, so it cannot be combined with %s"
+                            .formatted(
+                                    against != null ? "--against" : "--database-delay",
+                                    running ? "--running" : "--at-rest"));
+        }
+        if (phases != null && against == null) {
+            throw new LocalException("BAD_OPTION", "--phases requires --against REVISION");
+        }
+    }
+
+    private Set<Phase> phases() {
+        if (phases == null) {
+            return EnumSet.allOf(Phase.class);
+        }
+        Set<Phase> chosen = EnumSet.noneOf(Phase.class);
+        for (String name : phases.isEmpty() ? List.of("") : phases) {
+            try {
+                chosen.add(Phase.valueOf(name.toUpperCase(Locale.ROOT)));
+            } catch (IllegalArgumentException e) {
+                throw new LocalException(
+                        "BAD_OPTION", "--phases must be saturated, rates or proxy but was '%s'".formatted(name), e);
+            }
+        }
+        return chosen;
+    }
+
+    private Duration delay() {
+        String given = Objects.requireNonNullElse(databaseDelay, "1");
+        String millis = given.replaceFirst(" ?ms$", "");
+        if (!millis.matches("\\d+(\\.\\d+)?") || Double.parseDouble(millis) > LONGEST_DELAY_MILLIS) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    "--database-delay must be 0 to %s milliseconds, such as 1 or 0.5, but was '%s'"
+                            .formatted(LONGEST_DELAY_MILLIS, given));
+        }
+        return Duration.ofNanos(Math.round(Double.parseDouble(millis) * 1e6));
+    }
+
     private static Subject subject(Running system) {
         return new Subject(
                 system.orders(),
@@ -138,19 +220,21 @@ public final class BenchCommand extends WritingCommand {
                 "as configured",
                 system.live(),
                 system.pids(),
-                FIGURES_AGE);
+                Subject.USUAL_FIGURES_AGE);
     }
 
     private Bench.Plan plan() {
+        boolean compares = against != null;
+        List<Integer> fixedRates = Objects.requireNonNullElse(rates, compares ? List.of(10, 50) : List.of(50, 500));
         return new Bench.Plan(
                 atLeast(1, "--warm-up", warmUp),
                 atLeast(1, "--orders", orders),
                 atLeast(1, "--users", users),
                 atLeast(1, "--connections", connections),
-                rates.stream().map(rate -> atLeast(1, "--rates", rate)).toList(),
-                Duration.ofSeconds(atLeast(1, "--seconds", seconds)),
+                fixedRates.stream().map(rate -> atLeast(1, "--rates", rate)).toList(),
+                Duration.ofSeconds(atLeast(1, "--seconds", Objects.requireNonNullElse(seconds, compares ? 15 : 20))),
                 Duration.ofSeconds(atLeast(SHORTEST_PERF_TEST, "--perf-test-seconds", perfTestSeconds)),
-                atLeast(1, "--runs", runs));
+                atLeast(1, "--runs", Objects.requireNonNullElse(runs, compares ? 3 : 1)));
     }
 
     /** A bar for each part. */

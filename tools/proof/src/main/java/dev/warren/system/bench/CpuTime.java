@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /** CPU time that processes have used since they started, with everything they have started themselves. Immutable. */
 record CpuTime(Map<String, Duration> used) {
 
+    static final String BROKER = "broker";
+    static final String DATABASE = "database";
+
     /** This process, without what it has started: that is somebody else's. */
     static final String DRIVER = "driver";
 

@@ -51,6 +51,13 @@ final class Figures {
         return others == null ? figures : figures.put("otherCpuMsPerOrder", others);
     }
 
+    static ObjectNode of(Proxied proxied) {
+        ObjectNode figures = JSON.createObjectNode().put("databaseDelayMs", proxied.delayMillis());
+        figures.set("roundTripsPerOrder", JSON.valueToTree(proxied.roundTripsPerOrder()));
+        figures.set("latencyMs", JSON.valueToTree(proxied.measured().confirmed().millis()));
+        return figures;
+    }
+
     static JsonNode median(List<? extends JsonNode> all) {
         if (!all.getFirst().isObject()) {
             return DoubleNode.valueOf(median(all.stream().mapToDouble(JsonNode::asDouble)));
@@ -100,12 +107,23 @@ final class Figures {
         figures.get("allocatedBytesPerOrder")
                 .properties()
                 .forEach(it -> lines.add(row("KiB allocated by " + it.getKey(), it.getValue(), 1 / 1024.0, 1)));
+        if (figures.has("throughProxy")) {
+            proxied(figures.get("throughProxy"), lines);
+        }
         if (figures.has("withMails")) {
             lines.add("closed loop with email sent over SMTP: orders/s and CPU-ms per order");
             lines.add(row("orders/s, confirmed", figures.at("/withMails/ordersPerSecond"), 1, 0));
             cpu(figures.get("withMails"), lines);
         }
         return lines;
+    }
+
+    private static void proxied(JsonNode figures, List<String> lines) {
+        lines.add("%s orders/s through a database proxy that adds %s ms to each round trip"
+                .formatted(Proxied.RATE, figures.get("databaseDelayMs").asDouble()));
+        lines.add(millis("latency in ms, confirmed", figures.get("latencyMs")));
+        lines.add("database round trips per order at %s orders/s".formatted(Proxied.RATE));
+        figures.get("roundTripsPerOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 1)));
     }
 
     private static void cpu(JsonNode figures, List<String> lines) {

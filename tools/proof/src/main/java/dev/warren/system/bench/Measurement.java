@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * Everything that was measured of one system, and whether its books balanced afterwards.
  *
  * @param clock what tells that an order is confirmed
+ * @param proxied the runs through the database proxies; none for a system that was already running
  * @param withMails the closed loop with mails sent instead; none where that was not asked
  */
 public record Measurement(
@@ -29,18 +30,24 @@ public record Measurement(
         String clock,
         String channel,
         List<Run> runs,
+        List<Proxied> proxied,
         List<Measured> withMails,
         List<String> findings) {
 
-    /** The same with the closed loop of a system that sends mails. */
-    Measurement with(List<Measured> mails, List<String> more) {
+    /** Adds the results that only an isolated system has. */
+    Measurement with(List<Proxied> throughProxies, List<Measured> mails, List<String> more) {
         var all = new ArrayList<>(findings);
         all.addAll(more);
-        return new Measurement(at, machine, plan, perfTest, clock, channel, runs, mails, all);
+        return new Measurement(at, machine, plan, perfTest, clock, channel, runs, throughProxies, mails, all);
     }
 
     JsonNode figures() {
         var figures = (ObjectNode) Figures.median(runs.stream().map(Figures::of).toList());
+        if (!proxied.isEmpty()) {
+            figures.set(
+                    "throughProxy",
+                    Figures.median(proxied.stream().map(Figures::of).toList()));
+        }
         if (!withMails.isEmpty()) {
             figures.set(
                     "withMails",

@@ -28,7 +28,7 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /** A measurement as a page with its plots. */
 public record Report(Measurement measurement) {
-    private static final DateTimeFormatter NAME =
+    static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /**
@@ -114,9 +114,13 @@ public record Report(Measurement measurement) {
                 measurement.clock(),
                 String.join(" ", measurement.perfTest()),
                 books(),
-                measurement.machine().entrySet().stream()
-                        .map(fact -> "- %s: %s".formatted(fact.getKey(), fact.getValue()))
-                        .collect(Collectors.joining("\n")));
+                listed(measurement.machine()));
+    }
+
+    static String listed(Map<String, String> facts) {
+        return facts.entrySet().stream()
+                .map(fact -> "- %s: %s".formatted(fact.getKey(), fact.getValue()))
+                .collect(Collectors.joining("\n"));
     }
 
     private String times() {

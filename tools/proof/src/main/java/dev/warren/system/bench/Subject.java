@@ -23,6 +23,9 @@ public record Subject(
         Map<String, Long> pids,
         Duration figuresAge) {
 
+    /** By default, the broker updates its metrics every five seconds. */
+    static final Duration USUAL_FIGURES_AGE = Duration.ofSeconds(6);
+
     /** A metric, summed up over all instances and labels. */
     double sum(String metric) {
         return sum("", metric);

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import javax.net.ServerSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,8 @@ public final class TcpProxy implements AutoCloseable {
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final int server;
     private volatile Trouble trouble = Trouble.NONE;
+    private final LongAdder roundTrips = new LongAdder();
+    private volatile Duration roundTripDelay = Duration.ZERO;
     private volatile boolean cut;
     private final Door door;
 
@@ -43,6 +48,19 @@ public final class TcpProxy implements AutoCloseable {
 
     public int connections() {
         return connections.size();
+    }
+
+    /**
+     * Returns the round trips on all connections so far. One begins when a client first sends, and each time that it
+     * sends after the server has answered. Pipelined requests therefore count once.
+     */
+    public long roundTrips() {
+        return roundTrips.sum();
+    }
+
+    /** Adds this delay once to each round trip, by holding back its first bytes. */
+    public void delayRoundTrips(Duration delay) {
+        roundTripDelay = delay;
     }
 
     /** From now on, for the connections there are and those to come. */
@@ -100,6 +118,7 @@ public final class TcpProxy implements AutoCloseable {
     private final class Connection {
         private final Socket client;
         private final Socket server;
+        private final AtomicBoolean answered = new AtomicBoolean(true);
 
         Connection(Socket client, Socket server) {
             this.client = client;
@@ -117,7 +136,10 @@ public final class TcpProxy implements AutoCloseable {
                         read = from.getInputStream().read(buffer)) {
                     var fate = dark ? Trouble.Fate.GOES_DARK : trouble.befalls(direction, Arrays.copyOf(buffer, read));
                     switch (fate) {
-                        case PASSES -> to.getOutputStream().write(buffer, 0, read);
+                        case PASSES -> {
+                            trackRoundTrip(direction);
+                            to.getOutputStream().write(buffer, 0, read);
+                        }
                         case GOES_DARK -> dark = true;
                         case BREAKS -> {
                             reset();
@@ -133,6 +155,18 @@ public final class TcpProxy implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 reset();
+            }
+        }
+
+        /** Must be called before the bytes are forwarded, because the other end may react immediately. */
+        private void trackRoundTrip(Direction direction) throws InterruptedException {
+            if (direction == Direction.TO_CLIENT) {
+                answered.set(true);
+            } else if (answered.getAndSet(false)) {
+                roundTrips.increment();
+                if (roundTripDelay.isPositive()) {
+                    Thread.sleep(roundTripDelay);
+                }
             }
         }
 

@@ -27,6 +27,8 @@ class ReportTest {
         assertThat(json.at("/latencyMs/50 orders~1s/p99").asDouble()).isEqualTo(5, within(0.01));
         assertThat(json.get("brokerLimitOrdersPerSecond").asDouble()).isEqualTo(4_000);
         assertThat(json.get("ratioToBrokerLimit").asDouble()).isEqualTo(0.15);
+        assertThat(json.at("/throughProxy/roundTripsPerOrder/total").asDouble()).isEqualTo(18);
+        assertThat(json.at("/throughProxy/databaseDelayMs").asDouble()).isEqualTo(1);
         assertThat(json.at("/withMails/ordersPerSecond").asDouble()).isEqualTo(300);
     }
 

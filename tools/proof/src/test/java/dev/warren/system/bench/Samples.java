@@ -30,6 +30,11 @@ final class Samples {
                 "its commit",
                 "record",
                 List.of(run(600, 24_000)),
+                List.of(Proxied.of(
+                        Duration.ofMillis(1),
+                        measured(Stint.open(10, Duration.ofSeconds(20)), 10),
+                        Map.of("order-service", 100L),
+                        Map.of("order-service", 3_700L))),
                 List.of(measured(Stint.closed("with mails", ORDERS), 300)),
                 findings);
     }

@@ -65,6 +65,31 @@ class TcpProxyTest {
     }
 
     @Test
+    void requests_that_are_sent_before_an_answer_are_one_round_trip() throws Exception {
+        proxy.delayRoundTrips(Duration.ofMillis(1));
+        try (var pair = connect();
+                var other = connect()) {
+            pair.clientSays("begin");
+            pair.serverHears(5);
+            other.serverSays("notice");
+            other.clientHears(6);
+            pair.clientSays("insert");
+            pair.serverHears(6);
+            pair.serverSays("begun");
+            pair.clientHears(5);
+            pair.serverSays("inserted");
+            pair.clientHears(8);
+            assertThat(proxy.roundTrips()).isEqualTo(1);
+
+            pair.clientSays("commit");
+            pair.serverHears(6);
+            other.clientSays("select");
+            other.serverHears(6);
+            assertThat(proxy.roundTrips()).isEqualTo(3);
+        }
+    }
+
+    @Test
     void an_end_of_one_side_is_an_end_of_the_other() throws Exception {
         var pair = connect();
         pair.client.close();

@@ -1,0 +1,83 @@
+package dev.warren.system.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.system.bench.Measured.Latency;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ComparisonReportTest {
+
+    private static final Stint TEN = Stint.open(10, Duration.ofSeconds(2));
+
+    private final Series against = new Series();
+    private final Series current = new Series();
+
+    @Test
+    void the_ratio_is_this_builds_median_divided_by_the_others() throws Exception {
+        List.of(500, 400, 900).forEach(rate -> against.addSaturated(measured(rate, 1)));
+        List.of(100, 650, 600).forEach(rate -> current.addSaturated(measured(rate, 1)));
+
+        assertThat(report().lines())
+                .anyMatch(line ->
+                        line.matches(" *orders/s +500.0 +600.0 +1.20 +500.0 400.0 900.0 \\| 100.0 650.0 600.0"));
+        assertThat(new ObjectMapper().readTree(report().json()).at("/comparison/saturated/orders~1s"))
+                .hasToString("{\"against\":500.0,\"current\":600.0,\"ratio\":1.2,"
+                        + "\"againstRuns\":[500.0,400.0,900.0],\"currentRuns\":[100.0,650.0,600.0]}");
+    }
+
+    @Test
+    void cpu_time_is_split_and_is_totalled_with_and_without_the_load_generator() {
+        current.addAtRate(measured(10, 7));
+
+        Map.of("services", 8.0, "database", 4.0, "broker", 2.0, "total", 14.0, "with load generator", 14.5)
+                .forEach((part, millis) -> assertThat(current.median("10 orders/s", "CPU-ms per order, " + part))
+                        .as(part)
+                        .isEqualTo(millis));
+    }
+
+    @Test
+    void round_trips_are_those_since_the_first_order_and_the_load_names_the_delay() {
+        current.addProxied(Proxied.of(
+                Duration.ofNanos(500_000),
+                measured(10, 1),
+                Map.of("order-service", 1_000L, "user-service", 50L),
+                Map.of("order-service", 1_200L, "user-service", 100L)));
+
+        assertThat(current.median("10 orders/s, database 0.5 ms away", "round trips per order, total"))
+                .isEqualTo(12.5);
+    }
+
+    @Test
+    void the_page_lists_findings_instead_of_a_passed_check(@TempDir Path results) throws Exception {
+        assertThat(report("v1: I3 order 7 is open").write(results))
+                .content()
+                .contains("Comparison with v1", "v1: I3 order 7 is open")
+                .doesNotContain("check passed");
+        assertThat(report().lines()).contains("The consistency check passed for both builds.");
+    }
+
+    private ComparisonReport report(String... findings) {
+        Measurement sample = Samples.measurement(List.of());
+        return new ComparisonReport(
+                sample.at(), sample.machine(), sample.plan(), "v1", against, current, List.of(findings));
+    }
+
+    private static Measured measured(double ordersPerSecond, double orderServiceCpu) {
+        Latency latency = Latency.ofNanos(LongStream.of(2_000_000));
+        Map<String, Double> cpu = Map.ofEntries(
+                Map.entry("order-service", orderServiceCpu),
+                Map.entry("user-service", 1.0),
+                Map.entry(CpuTime.DATABASE, 4.0),
+                Map.entry(CpuTime.BROKER, 2.0),
+                Map.entry(CpuTime.DRIVER, 0.5),
+                Map.entry(CpuTime.OTHERS, 30.0));
+        return new Measured(TEN, ordersPerSecond, ordersPerSecond, latency, latency, cpu);
+    }
+}
