@@ -99,9 +99,7 @@ public final class BenchCommand extends WritingCommand {
             description = "Fixed order rates at which to measure latency (default: 50,500; 10,50 with --against).")
     private @Nullable List<Integer> rates;
 
-    @Option(
-            names = "--seconds",
-            description = "Seconds to measure at each rate (default: 20; 15 with --against).")
+    @Option(names = "--seconds", description = "Seconds to measure at each rate (default: 20; 15 with --against).")
     private @Nullable Integer seconds;
 
     @Option(
@@ -160,10 +158,12 @@ public final class BenchCommand extends WritingCommand {
         ComparisonReport report;
         try (var shown = new Shown()) {
             var comparison = new Comparison(plan(), phases(), delay(), shown);
-            report = comparison.of(home, Build.of(other, home.project(), home.local().resolve("builds"), out::println));
+            report = comparison.of(
+                    home, Build.of(other, home.project(), home.local().resolve("builds"), out::println));
         }
         report.lines().forEach(out::println);
-        out.println("report: " + home.project().relativize(report.write(home.project().resolve("bench/results"))));
+        out.println("report: "
+                + home.project().relativize(report.write(home.project().resolve("bench/results"))));
         if (json) {
             out.println(report.json());
         }

@@ -46,7 +46,8 @@ record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Prog
         Path ours = home.local().resolve("bench");
         Path theirs = home.local().resolve("bench-against");
         progress.begins("starting two isolated systems", 1);
-        try (var against = new OwnSystem(other.deployment(theirs, home.programs().resolve("against")), theirs);
+        try (var against =
+                        new OwnSystem(other.deployment(theirs, home.programs().resolve("against")), theirs);
                 var current = new OwnSystem(new LocalDeployment(home.project(), ours, home.programs()), ours)) {
             Together.run(Stream.of(against, current).map(system -> () -> system.start(false)));
             var machine = Bench.Machine.facts(current.subject());
@@ -79,7 +80,10 @@ record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Prog
         inTurn(sides, 1, side -> side.stints().warmUp());
         if (phases.contains(Phase.SATURATED)) {
             Stint closed = Stint.closed(Stint.CLOSED, plan.orders());
-            inTurn(sides, plan.runs(), side -> side.series().addSaturated(side.stints().measure(closed)));
+            inTurn(
+                    sides,
+                    plan.runs(),
+                    side -> side.series().addSaturated(side.stints().measure(closed)));
         }
         Together.run(sides.stream().map(side -> side.system()::vacuum));
         if (phases.contains(Phase.RATES) || phases.contains(Phase.PROXY)) {
@@ -90,12 +94,18 @@ record Comparison(Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Prog
         if (phases.contains(Phase.RATES)) {
             for (int rate : plan.rates()) {
                 Stint open = Stint.open(rate, plan.lasting());
-                inTurn(sides, plan.runs(), side -> side.series().addAtRate(side.stints().measure(open)));
+                inTurn(
+                        sides,
+                        plan.runs(),
+                        side -> side.series().addAtRate(side.stints().measure(open)));
             }
         }
         if (phases.contains(Phase.PROXY)) {
             inTurn(sides, 1, side -> proxied(side).begin());
-            inTurn(sides, plan.runs(), side -> side.series().addProxied(proxied(side).measure(plan.lasting())));
+            inTurn(
+                    sides,
+                    plan.runs(),
+                    side -> side.series().addProxied(proxied(side).measure(plan.lasting())));
         }
     }
 

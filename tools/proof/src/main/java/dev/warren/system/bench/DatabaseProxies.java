@@ -10,6 +10,7 @@ import java.util.Objects;
 /**
  * A TCP proxy to the database for each service. The JDBC URL names the proxy first and the database second, so a service
  * connects directly while the proxy refuses connections. It therefore changes its route without a restart and stays warm.
+ * The driver may log a warning when the proxy resets a new connection.
  */
 final class DatabaseProxies implements AutoCloseable {
     private final Map<String, TcpProxy> proxies = new LinkedHashMap<>();

@@ -52,7 +52,8 @@ public final class LocalDeployment implements Deployment {
     public LocalDeployment(Path project, Path folder, Path programs) {
         this.project = project;
         this.folder = folder;
-        // DriverManager finds the drivers of only one class loader. The call makes this loader's driver register itself.
+        // DriverManager finds the drivers of only one class loader. The call makes this loader's driver register
+        // itself.
         Driver.isRegistered();
         RabbitNode.attach(folder.resolve("broker")).ifPresent(RabbitNode::kill);
         LocalPostgres.in(folder.resolve("postgres"), programs).stop();
@@ -108,8 +109,8 @@ public final class LocalDeployment implements Deployment {
         var process = new ProcessBuilder(Jvm.command(ServicePart.arguments(jar, jar.copied(), false, List.of())));
         String database = databaseOf(name);
         Map<String, String> environment = process.environment();
-        environment.putAll(
-                DatabasePart.environment(databaseUrl.formatted(database), role(database), Optional.of(owner(database))));
+        environment.putAll(DatabasePart.environment(
+                databaseUrl.formatted(database), role(database), Optional.of(owner(database))));
         environment.putAll(BrokerPart.environment(
                 "127.0.0.1:" + broker.amqpPort(), broker.admin().uri().toString(), broker.vhost(), name, password));
         environment.put("RABBITMQ_REQUESTED_HEARTBEAT", "5");

@@ -145,7 +145,11 @@ final class OwnSystem implements AutoCloseable {
         int smtpPort = Ports.anyFree();
         // A separate process, so that its CPU time can be reported separately.
         mailServer = Optional.of(MailPart.start(
-                System.getProperty("java.class.path"), smtpPort, Ports.anyFree(), Optional.empty(), log("mail-server")));
+                System.getProperty("java.class.path"),
+                smtpPort,
+                Ports.anyFree(),
+                Optional.empty(),
+                log("mail-server")));
         instance(NOTIFIES).stop();
         launch(
                 NOTIFIES,
@@ -164,7 +168,8 @@ final class OwnSystem implements AutoCloseable {
     Subject subject() {
         Deployment.Servers servers = deployment.servers();
         var pids = new LinkedHashMap<String, Long>();
-        SERVICES.forEach(service -> pids.put(service, instance(service).process().pid()));
+        SERVICES.forEach(
+                service -> pids.put(service, instance(service).process().pid()));
         pids.put(CpuTime.BROKER, servers.brokerPid());
         pids.put(CpuTime.DATABASE, servers.databasePid());
         mailServer.ifPresent(server -> pids.put("mail server", server.pid()));

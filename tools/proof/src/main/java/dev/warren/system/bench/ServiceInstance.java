@@ -7,9 +7,15 @@ import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The process of a service in an {@link OwnSystem}. */
 record ServiceInstance(String name, int port, Process process, Path log) {
+
+    /** In a comparison, eight services start at the same time. */
+    private static final Duration START = Duration.ofMinutes(5);
+
+    private static final Duration LOOK = Duration.ofMillis(500);
 
     /** Starts the process on a free port and returns immediately. */
     static ServiceInstance start(String name, ProcessBuilder command, Path log) {
@@ -37,11 +43,11 @@ record ServiceInstance(String name, int port, Process process, Path log) {
         return new Edge(uri());
     }
 
-    /** @throws LocalException {@code SERVICE_NOT_READY} after two minutes, or as soon as the process has exited */
+    /** @throws LocalException {@code SERVICE_NOT_READY} after five minutes, or as soon as the process has exited */
     void awaitReady() {
         Edge edge = edge();
-        if (!Await.until(Await.LIMIT, () -> !process.isAlive() || edge.isReady()) || !process.isAlive()) {
-            String fate = process.isAlive() ? "was not ready within " + Await.LIMIT.toSeconds() + " s" : "has exited";
+        if (!Await.until(START, LOOK, () -> !process.isAlive() || edge.isReady()) || !process.isAlive()) {
+            String fate = process.isAlive() ? "was not ready within " + START.toSeconds() + " s" : "has exited";
             throw new LocalException("SERVICE_NOT_READY", "%s %s; see %s".formatted(name, fate, log));
         }
     }
