@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is published in transactions that others commit. Nobody tells when they do: while something is published, the outbox is asked every few milliseconds
- * what of it is there, for all transactions in one question. What is not committed within seconds is left to the outbox's sweep, if it ever is.
+ * Queries the outbox to find out which published events are committed, for all transactions in one query. It polls for
+ * a transaction whose commit is not {@linkplain ReportedTransaction reported}, and after a few seconds leaves its events
+ * to the outbox's sweep. It checks once for a committed transaction that may have rolled back some of its events.
  */
 final class CommitWatcher implements AutoCloseable {
 
@@ -60,9 +61,12 @@ final class CommitWatcher implements AutoCloseable {
         follow(stored, true);
     }
 
-    /** Relays those messages of a handler's committed transaction that no savepoint has rolled back; never blocks. */
+    /** Relays those messages of a committed transaction that were not rolled back; never blocks. */
     void relayIfCommitted(List<Message> stored) {
-        stored.forEach(message -> follow(message, false));
+        // The lock keeps the messages of one transaction in one query.
+        synchronized (published) {
+            stored.forEach(message -> follow(message, false));
+        }
     }
 
     private void follow(Message stored, boolean mayBeOpen) {
@@ -82,8 +86,13 @@ final class CommitWatcher implements AutoCloseable {
             var next = published.poll(millis, TimeUnit.MILLISECONDS);
             if (next != null) {
                 open.add(next);
-                Waits.happens(closing, Duration.ofMillis(Math.clamp(together, 1, LONGEST_REST_MILLIS)));
-                published.drainTo(open);
+                // A transaction that has committed waits only under load, to share the query with others.
+                if (next.mayBeOpen() || together > 1) {
+                    Waits.happens(closing, Duration.ofMillis(Math.clamp(together, 1, LONGEST_REST_MILLIS)));
+                }
+                synchronized (published) {
+                    published.drainTo(open);
+                }
                 millis = 0;
             }
             together = relayCommitted(open);

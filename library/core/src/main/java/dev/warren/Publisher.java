@@ -7,6 +7,7 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.EventMessages;
@@ -23,13 +24,17 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the events of the application and its handlers in the outbox, in their transactions. Thread-safe. */
@@ -46,6 +51,9 @@ final class Publisher {
     private final Outbox outbox = new Outbox();
     private final TimeBasedEpochGenerator ids = Generators.timeBasedEpochGenerator();
     private final AtomicLong last = new AtomicLong();
+
+    /** By identity, because a pool's proxies need not implement equals. */
+    private final Map<Connection, ReportedTransaction> reported = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * @param claimAge at which the outbox's sweep takes what nobody has relayed
@@ -66,6 +74,30 @@ final class Publisher {
         this.clock = clock;
         this.claimAge = claimAge;
         this.relay = relay;
+    }
+
+    /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
+    Optional<ReportedTransaction> reportCommit(Connection connection) {
+        var transaction = new ReportedTransaction(
+                connection, relay, commits::relayIfCommitted, it -> reported.remove(connection, it));
+        return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
+    }
+
+    /** Runs the work in a new transaction, and relays its events after the commit. */
+    <T> T transact(DataSource database, Sql.Work<T> work) throws SQLException {
+        record Done<R>(R result, Optional<ReportedTransaction> transaction) {}
+        Done<T> done = Sql.transact(database, connection -> {
+            var transaction = reportCommit(connection);
+            try {
+                T result = work.in(connection);
+                transaction.ifPresent(ReportedTransaction::beforeCommit);
+                return new Done<>(result, transaction);
+            } finally {
+                transaction.ifPresent(ReportedTransaction::close);
+            }
+        });
+        done.transaction().ifPresent(ReportedTransaction::relay);
+        return done.result();
     }
 
     /**
@@ -104,6 +136,12 @@ final class Publisher {
             throws SQLException {
         var erased = messages.erased(message.properties().getType(), event.event());
         new Erasures(contract.privacy()).erase(transaction, erased.stream().toList(), event.at());
+        ReportedTransaction report = reported.get(transaction);
+        if (report != null) {
+            report.insert(message, event.at());
+            FailPoint.BEFORE_CALLERS_COMMIT.reached();
+            return;
+        }
         outbox.insertNew(transaction, message, event.at());
         if (cause != null && cause.transaction() == transaction) {
             cause.stored(message);

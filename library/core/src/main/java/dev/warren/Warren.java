@@ -8,6 +8,7 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -45,9 +47,11 @@ import org.jspecify.annotations.Nullable;
  *         .on(ParcelSent.class, (sent, transaction) -> markAsSent(transaction.connection(), sent.order()))
  *         .start();
  *
- * insertOrder(connection, order); // in the application's transaction
- * warren.publish(connection, new OrderPlaced(order.id(), order.item()));
- * connection.commit();
+ * warren.transact(connection -> {
+ *     insertOrder(connection, order);
+ *     warren.publish(connection, new OrderPlaced(order.id(), order.item()));
+ *     return order;
+ * });
  * }
  */
 @API(status = STABLE)
@@ -233,6 +237,30 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
+     * Runs the work in a new JDBC transaction on the service's database, commits it, and returns the work's result.
+     * Blocks on the database, but not on the broker. The events that the work publishes on the connection are sent as soon
+     * as the transaction commits. For a transaction that other code commits, Warren has to poll the outbox instead.
+     *
+     * <p>If the work throws an exception, the transaction is rolled back and the exception is rethrown.
+     *
+     * @throws SQLException if the work or the commit fails, or if the work caught an SQL error that aborted the
+     *     transaction
+     */
+    public <T> T transact(Sql.Work<T> work) throws SQLException {
+        return publisher.transact(infrastructure.database(), work);
+    }
+
+    /**
+     * Lets a framework report the end of the connection's current transaction. Call it before publishing.
+     *
+     * @return empty if the transaction is already being reported
+     */
+    @API(status = INTERNAL)
+    public Optional<ReportedTransaction> reportCommit(Connection transaction) {
+        return publisher.reportCommit(transaction);
+    }
+
+    /**
      * Stores an event in the outbox as part of the caller's transaction. Blocks on the database, but not on the broker.
      *
      * <p>The event is sent in the background after the commit, and never after a rollback. It survives a crash or a
@@ -240,7 +268,7 @@ public final class Warren implements AutoCloseable {
      * unless they are {@linkplain Event#ordered() ordered}. If a handler calls this method, the handled message is
      * recorded as the event's cause.
      *
-     * @param transaction a connection to the service's database, which the caller commits
+     * @param transaction a connection to the service's database, which the caller or {@link #transact} commits
      * @throws IllegalStateException if the connection is in auto-commit mode
      * @throws IllegalArgumentException if the event's class was not passed to {@link WarrenBuilder#publishes}
      * @throws dev.warren.messaging.broker.MessageTooLargeException if the body exceeds 16 MiB or the headers are too

@@ -2,6 +2,7 @@ package dev.warren.micronaut;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
@@ -46,7 +47,7 @@ final class OutboxBackend implements Backend {
 
     @Override
     public void publish(Object event, Map<String, String> headers) {
-        transactions.join("publish " + event.getClass().getSimpleName(), transaction -> {
+        joinAndReport("publish " + event.getClass().getSimpleName(), transaction -> {
             warren().publish(transaction, event, headers);
             return event;
         });
@@ -65,14 +66,20 @@ final class OutboxBackend implements Backend {
 
     @Override
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        return transactions.join(
-                "start saga " + saga.name(), it -> running(saga).startSaga(it, saga, data));
+        return joinAndReport("start saga " + saga.name(), it -> running(saga).startSaga(it, saga, data));
     }
 
     @Override
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return transactions.join(
-                "cancel saga " + saga.name(), it -> running(saga).cancelSaga(it, saga, key, reason));
+        return joinAndReport("cancel saga " + saga.name(), it -> running(saga).cancelSaga(it, saga, key, reason));
+    }
+
+    /** Runs work that publishes events in the caller's transaction, and reports the commit to Warren. */
+    private <T> T joinAndReport(String task, Sql.Work<T> work) {
+        return transactions.join(task, transaction -> {
+            CommitReport.register(transactions.status().orElseThrow(), warren());
+            return work.in(transaction);
+        });
     }
 
     private Warren running(SagaDefinition<?> saga) {

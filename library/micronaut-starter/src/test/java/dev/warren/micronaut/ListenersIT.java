@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
+import dev.warren.local.RecordingDriver;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -24,6 +25,7 @@ import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
 import io.micronaut.health.HealthStatus;
+import io.micronaut.transaction.SynchronousTransactionManager;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionOperations;
 import io.micronaut.transaction.annotation.Transactional;
@@ -52,6 +54,7 @@ import reactor.core.publisher.Mono;
 @Tag("slow")
 class ListenersIT {
 
+    private static TestDatabase database;
     private static TestVhost vhost;
     private static ApplicationContext application;
     private static WarrenTemplate warren;
@@ -89,6 +92,8 @@ class ListenersIT {
         @Override
         public void customize(WarrenBuilder service) {
             service.publishes(Joined.class, Welcomed.class, Invited.class, Failed.class);
+            // The outbox's sweep must not deliver what the commit should have.
+            service.set("messaging.outbox.claim-age", Duration.ofMinutes(10));
         }
 
         @Override
@@ -175,7 +180,7 @@ class ListenersIT {
 
     @BeforeAll
     static void start() throws InterruptedException {
-        var database = TestDatabase.fresh();
+        database = TestDatabase.fresh();
         vhost = TestBroker.freshVhost();
         application = ApplicationContext.run(Map.of(
                 "micronaut.application.name",
@@ -186,6 +191,8 @@ class ListenersIT {
                 "true",
                 "datasources.default.url",
                 database.jdbcUrl(),
+                "datasources.default.driver-class-name",
+                RecordingDriver.class.getName(),
                 "datasources.default.username",
                 database.owner(),
                 "datasources.default.password",
@@ -224,6 +231,47 @@ class ListenersIT {
 
         await().untilAsserted(() -> assertThat(club.notes("member"))
                 .containsExactlyInAnyOrder("member 2 joined", "member 2 welcomed from web"));
+    }
+
+    @Test
+    void neither_the_application_nor_a_listener_needs_a_query_on_the_outbox_to_publish() {
+        long before = RecordingDriver.count(database, "select id from outbox");
+
+        rollBack(() -> warren.publish(new Joined("guest 1")));
+        club.inTransaction(() -> club.inTransaction(() -> warren.publish(new Joined("guest 2"))));
+
+        await().untilAsserted(() -> assertThat(club.notes("guest"))
+                .containsExactlyInAnyOrder("guest 2 joined", "guest 2 welcomed from web"));
+        assertThat(RecordingDriver.count(database, "select id from outbox")).isEqualTo(before);
+    }
+
+    @Test
+    void an_event_that_a_savepoint_rolls_back_is_not_sent() {
+        club.transactions.executeWrite(status -> {
+            var savepoint = status.getConnection().setSavepoint();
+            warren.publish(new Welcomed("visitor 1"));
+            status.getConnection().rollback(savepoint);
+            warren.publish(new Welcomed("visitor 2"));
+            return status;
+        });
+
+        await().untilAsserted(() -> assertThat(club.notes("visitor")).containsExactly("visitor 2 welcomed from web"));
+    }
+
+    @Test
+    void a_before_commit_callback_of_a_programmatic_transaction_can_publish() {
+        var manager = (SynchronousTransactionManager<Connection>) club.transactions;
+        var status = manager.getTransaction(TransactionDefinition.DEFAULT);
+        status.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                warren.publish(new Welcomed("latecomer"));
+            }
+        });
+
+        manager.commit(status);
+
+        await().untilAsserted(() -> assertThat(club.notes("latecomer")).hasSize(1));
     }
 
     @Test
@@ -318,10 +366,10 @@ class ListenersIT {
     @Test
     void a_release_is_checked_against_a_database_that_it_does_not_run_on() throws SQLException {
         bookWithoutAnswer();
-        var database = DelegatingDataSource.unwrapDataSource(application.getBean(DataSource.class));
+        var pool = DelegatingDataSource.unwrapDataSource(application.getBean(DataSource.class));
 
         try (var withoutSagas = ApplicationContext.run(Map.of("warren.enabled", false))) {
-            assertThat(withoutSagas.getBean(WarrenTester.class).checkSagas(database))
+            assertThat(withoutSagas.getBean(WarrenTester.class).checkSagas(pool))
                     .singleElement()
                     .asString()
                     .contains("Saga trip has", "no longer has this saga");

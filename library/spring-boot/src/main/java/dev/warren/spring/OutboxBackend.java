@@ -118,6 +118,7 @@ final class OutboxBackend implements Backend {
     @Override
     public void publish(Object event, Map<String, String> headers) {
         store(event, transaction -> {
+            reportCommit(transaction);
             warren().publish(transaction, event, headers);
             return event;
         });
@@ -151,14 +152,22 @@ final class OutboxBackend implements Backend {
 
     @Override
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
-        return transactions.inCurrent(
-                "start saga " + saga.name(), it -> running(saga).startSaga(it, saga, data));
+        return transactions.inCurrent("start saga " + saga.name(), transaction -> {
+            reportCommit(transaction);
+            return running(saga).startSaga(transaction, saga, data);
+        });
     }
 
     @Override
     public boolean cancelSaga(SagaDefinition<?> saga, Object key, String reason) {
-        return transactions.inCurrent(
-                "cancel saga " + saga.name(), it -> running(saga).cancelSaga(it, saga, key, reason));
+        return transactions.inCurrent("cancel saga " + saga.name(), transaction -> {
+            reportCommit(transaction);
+            return running(saga).cancelSaga(transaction, saga, key, reason);
+        });
+    }
+
+    private void reportCommit(Connection transaction) {
+        warren().reportCommit(transaction).ifPresent(CommitReport::register);
     }
 
     private Warren running(SagaDefinition<?> saga) {

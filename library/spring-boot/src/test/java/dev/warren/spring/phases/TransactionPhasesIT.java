@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
+import dev.warren.local.RecordingDriver;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
@@ -35,6 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -49,6 +52,7 @@ class TransactionPhasesIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final TestVhost VHOST = TestBroker.freshVhost();
+    private static final TestDatabase DATABASE = TestDatabase.fresh();
     private static final Set<String> RECEIVED = ConcurrentHashMap.newKeySet();
 
     private static ConfigurableApplicationContext application;
@@ -74,6 +78,8 @@ class TransactionPhasesIT {
         @Override
         public void customize(WarrenBuilder service) {
             service.retries(Written.class, Retries.NONE);
+            // The outbox's sweep must not deliver what the commit should have.
+            service.set("messaging.outbox.claim-age", Duration.ofMinutes(10));
         }
 
         @WarrenListener
@@ -102,14 +108,14 @@ class TransactionPhasesIT {
 
     @BeforeAll
     static void start() throws InterruptedException {
-        var database = TestDatabase.fresh();
         application = new SpringApplicationBuilder(Notes.class)
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.application.name=notes",
-                        "spring.datasource.url=" + database.jdbcUrl(),
-                        "spring.datasource.username=" + database.owner(),
-                        "spring.datasource.password=" + database.password(),
+                        "spring.datasource.url=" + DATABASE.jdbcUrl(),
+                        "spring.datasource.driver-class-name=" + RecordingDriver.class.getName(),
+                        "spring.datasource.username=" + DATABASE.owner(),
+                        "spring.datasource.password=" + DATABASE.password(),
                         "spring.datasource.hikari.auto-commit=false",
                         "spring.rabbitmq.addresses=" + VHOST.amqpUri())
                 .run();
@@ -187,6 +193,88 @@ class TransactionPhasesIT {
         commit(new AfterCommit(() -> inNewTransaction(() -> warren.publish(new Written("new transaction")))));
 
         await().atMost(LIMIT).untilAsserted(() -> assertThat(RECEIVED).contains("before commit", "new transaction"));
+    }
+
+    @Test
+    void a_jdbc_transaction_needs_no_query_on_the_outbox_whether_it_commits_or_not() {
+        long before = outboxChecks();
+
+        inJdbcTransaction(() -> {
+            warren.publish(new Written("first"));
+            application.publishEvent(new Written("second"));
+            application.publishEvent(new BeforeCommit(() -> warren.publish(new Written("third"))));
+        });
+        catchThrowable(() -> inJdbcTransaction(() -> {
+            warren.publish(new Written("rolled back"));
+            throw new IllegalStateException("rolls back");
+        }));
+
+        assertNeverReceived("rolled back");
+        assertThat(RECEIVED).contains("first", "second", "third");
+        assertThat(outboxChecks()).isEqualTo(before);
+    }
+
+    @Test
+    void a_jpa_transaction_needs_one_query_on_the_outbox() {
+        long before = outboxChecks();
+
+        transactions.executeWithoutResult(status -> warren.publish(new Written("with JPA")));
+
+        await().until(() -> RECEIVED.contains("with JPA"));
+        assertThat(outboxChecks()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void an_event_of_a_nested_transaction_that_rolls_back_is_not_sent() {
+        var nested = jdbcTransactions();
+        nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+
+        inJdbcTransaction(() -> {
+            warren.publish(new Written("outer"));
+            nested.executeWithoutResult(status -> {
+                warren.publish(new Written("nested"));
+                status.setRollbackOnly();
+            });
+        });
+
+        await().until(() -> RECEIVED.contains("outer"));
+        assertNeverReceived("nested");
+    }
+
+    @Test
+    void an_event_is_not_sent_if_the_last_callback_aborts_its_transaction() {
+        inJdbcTransaction(() -> {
+            warren.publish(new Written("aborted"));
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCompletion() {
+                    var database = application.getBean(JdbcTemplate.class);
+                    // After an error under a savepoint, only the driver's state shows the abort.
+                    catchThrowable(() -> database.execute("savepoint attempt; select 1 / 0"));
+                }
+            });
+        });
+
+        assertNeverReceived("aborted");
+    }
+
+    /** An event that was sent by mistake arrives before a later one. */
+    private static void assertNeverReceived(String text) {
+        inJdbcTransaction(() -> warren.publish(new Written("after " + text)));
+        await().until(() -> RECEIVED.contains("after " + text));
+        assertThat(RECEIVED).doesNotContain(text);
+    }
+
+    private static long outboxChecks() {
+        return RecordingDriver.count(DATABASE, "select id from outbox");
+    }
+
+    private static void inJdbcTransaction(Runnable action) {
+        jdbcTransactions().executeWithoutResult(status -> action.run());
+    }
+
+    private static TransactionTemplate jdbcTransactions() {
+        return new TransactionTemplate(new JdbcTransactionManager(application.getBean(DataSource.class)));
     }
 
     private static void commit(Object applicationEvent) {

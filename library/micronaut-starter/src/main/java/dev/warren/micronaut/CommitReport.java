@@ -1,0 +1,61 @@
+package dev.warren.micronaut;
+
+import dev.warren.ReportedTransaction;
+import dev.warren.Warren;
+import io.micronaut.transaction.TransactionStatus;
+import io.micronaut.transaction.support.TransactionSynchronization;
+import java.sql.Connection;
+
+/** Reports the end of a Micronaut transaction to Warren. */
+record CommitReport(ReportedTransaction transaction) implements TransactionSynchronization {
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** Registers the callbacks, once for each transaction. Where that is not possible, Warren polls the outbox. */
+    static void register(TransactionStatus<Connection> status, Warren warren) {
+        warren.reportCommit(status.getConnection()).ifPresent(transaction -> {
+            if (isInCallback()) {
+                transaction.close();
+            } else {
+                status.registerSynchronization(new CommitReport(transaction));
+                status.registerSynchronization(new LastCallback(transaction));
+            }
+        });
+    }
+
+    /** Micronaut fails the transaction if a callback is added while it calls the others, and does not expose that phase. */
+    private static boolean isInCallback() {
+        return STACK.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                .anyMatch(
+                        type -> type != CommitReport.class && TransactionSynchronization.class.isAssignableFrom(type)));
+    }
+
+    /** The application's after-commit callbacks may be slow, fail, or wait for the event's effect. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void afterCommit() {
+        transaction.afterCommit();
+    }
+
+    @Override
+    public void afterCompletion(Status status) {
+        transaction.close();
+    }
+
+    private record LastCallback(ReportedTransaction transaction) implements TransactionSynchronization {
+
+        @Override
+        public int getOrder() {
+            return LOWEST_PRECEDENCE;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            transaction.beforeCommit();
+        }
+    }
+}
