@@ -17,6 +17,7 @@
         <module>by-hand</module>
         <module>warren</module>
         <module>spring-modulith</module>
+        <module>namastack</module>
         <module>transaction-outbox</module>
         <module>spring-amqp</module>
         <module>warren-spring-boot</module>

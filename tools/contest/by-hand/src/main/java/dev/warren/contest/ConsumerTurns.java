@@ -1,9 +1,6 @@
 package dev.warren.contest;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,24 +23,20 @@ final class ConsumerTurns {
      * all are. The next line stops the consumer, which is answered too.
      */
     static void run(Start start) throws Exception {
-        var answers = System.out;
-        // Library output belongs in the log.
-        System.setOut(System.err);
-        try (var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-                var turn = new Turn(line);
-                try (var database = fullPool(turn)) {
-                    var consumer = start.consumer(turn, database);
-                    try (consumer) {
-                        await(turn.firstTenth);
-                        answers.println("started");
-                        await(turn.all);
-                        answers.println("finished");
-                        commands.readLine();
-                    }
+        var commands = new Commands();
+        for (String line = commands.next(); line != null; line = commands.next()) {
+            var turn = new Turn(line);
+            try (var database = fullPool(turn)) {
+                var consumer = start.consumer(turn, database);
+                try (consumer) {
+                    await(turn.firstTenth);
+                    commands.answer("started");
+                    await(turn.all);
+                    commands.answer("finished");
+                    commands.next();
                 }
-                answers.println("stopped");
             }
+            commands.answer("stopped");
         }
     }
 
@@ -65,7 +58,8 @@ final class ConsumerTurns {
     private static void await(CountDownLatch messages) throws InterruptedException {
         if (!messages.await(2, TimeUnit.MINUTES)) {
             throw new IllegalStateException(
-                    "The benchmark timed out after 2 minutes, waiting for the consumer to handle %s more messages".formatted(messages.getCount()));
+                    "The benchmark timed out after 2 minutes, waiting for the consumer to handle %s more messages"
+                            .formatted(messages.getCount()));
         }
     }
 }

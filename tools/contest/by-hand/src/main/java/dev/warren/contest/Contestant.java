@@ -2,9 +2,6 @@ package dev.warren.contest;
 
 import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,20 +39,17 @@ interface Contestant extends AutoCloseable {
      * many seconds. It answers with how many there were.
      */
     static void run(Start start) throws Exception {
-        var answers = System.out;
-        // Whatever a library prints belongs into the log.
-        System.setOut(System.err);
+        var commands = new Commands();
         var broker = new ConnectionFactory();
         broker.setUri(System.getenv("CONTEST_BROKER"));
         try (var database = new HikariDataSource()) {
             database.setJdbcUrl(System.getenv("CONTEST_DATABASE"));
             database.setMaximumPoolSize(2 * THREADS);
-            try (var contestant = start.with(database, broker);
-                    var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-                answers.println("ready");
-                for (String line = orders.readLine(); line != null; line = orders.readLine()) {
+            try (var contestant = start.with(database, broker)) {
+                commands.answer("ready");
+                for (String line = commands.next(); line != null; line = commands.next()) {
                     String[] words = line.split(" ");
-                    answers.println(place(contestant, Integer.parseInt(words[0]), Integer.parseInt(words[1])));
+                    commands.answer(place(contestant, Integer.parseInt(words[0]), Integer.parseInt(words[1])));
                 }
             }
         }

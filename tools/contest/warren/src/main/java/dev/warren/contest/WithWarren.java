@@ -16,12 +16,11 @@ final class WithWarren implements Contestant {
 
     private final DataSource database;
     private final Warren warren;
+    private final boolean polling;
 
     private WithWarren(DataSource database, ConnectionFactory broker) throws InterruptedException, SQLException {
         String name = String.valueOf(System.getenv("CONTEST_NAME"));
-        if (!name.matches("warren(-no-journal|-full-outbox)?")) {
-            throw new IllegalArgumentException("CONTEST_NAME must be warren, warren-no-journal or warren-full-outbox but was " + name);
-        }
+        polling = name.equals("warren-polling");
         this.database = database;
         this.warren = Warren.service("shop")
                 .database(database)
@@ -54,11 +53,15 @@ final class WithWarren implements Contestant {
 
     @Override
     public void place(UUID order, String item) throws SQLException {
-        try (var transaction = database.getConnection()) {
-            transaction.setAutoCommit(false);
+        Sql.Work<UUID> work = transaction -> {
             Contestant.insert(transaction, order);
             warren.publish(transaction, new OrderPlaced(order, item));
-            transaction.commit();
+            return order;
+        };
+        if (polling) {
+            Sql.transact(database, work);
+        } else {
+            warren.transact(work);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.warren.system.rig.Trouble.Fate;
 import java.io.IOException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -37,7 +38,7 @@ final class ConsumingContest {
     }
 
     /** Blocks for minutes, and returns the median of each figure by scenario and contestant. */
-    JsonNode run(int rounds) throws IOException, SQLException {
+    JsonNode run(int rounds, Duration warmUpLimit) throws IOException, SQLException {
         try (var proxy = TcpProxy.to(servers.postgres().port())) {
             // Delaying only the requests takes one timer for a round trip, so the timer's overshoot counts once.
             proxy.trouble((direction, piece) -> {
@@ -47,14 +48,30 @@ final class ConsumingContest {
                 return Fate.PASSES;
             });
             var scenarios = List.of(ConsumingScenario.values());
-            round("warm-up", shortRun ? List.of(ConsumingScenario.FOUR_THREADS) : scenarios, proxy);
+            if (!shortRun) {
+                // Each scenario has code of its own to load and compile.
+                round("warm-up", scenarios, proxy);
+            }
+            var warmUps = JsonNodeFactory.instance.objectNode();
+            for (var runner : runners) {
+                warmUps.set(runner.name(), warmUp(runner, warmUpLimit));
+            }
             var measured = new ArrayList<ObjectNode>();
             for (int round = 1; round <= rounds; round++) {
                 measured.add(round("%s of %s".formatted(round, rounds), scenarios, proxy));
                 Collections.rotate(runners, 1);
             }
-            return Figures.median(measured);
+            return ((ObjectNode) Figures.median(measured)).set("warmUp", warmUps);
         }
+    }
+
+    private ObjectNode warmUp(ConsumingRunner runner, Duration limit) throws IOException, SQLException {
+        var scenario = ConsumingScenario.FOUR_THREADS;
+        ContestWarmUp.Load load = () -> runner.measure(
+                        scenario, servers.postgres().port(), OrderMessages.random(scenario.messages(shortRun)))
+                .path("messagesPerSecond")
+                .asDouble();
+        return new ContestWarmUp(limit).run(runner.process(), load, progress);
     }
 
     private ObjectNode round(String label, List<ConsumingScenario> scenarios, TcpProxy proxy)

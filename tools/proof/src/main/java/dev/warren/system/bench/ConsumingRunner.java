@@ -38,11 +38,15 @@ final class ConsumingRunner {
         // The order is not unique, so that a message that is handled twice leaves two rows.
         owner = servers.createDatabase(
                 name, "shipments", "id bigint generated always as identity primary key, order_id uuid not null");
-        process = servers.start(name, List.of("-cp", servers.jar(module), "dev.warren.contest." + mainClass), Map.of());
+        process = servers.start(name, module, mainClass, Map.of());
     }
 
     String name() {
         return name;
+    }
+
+    ContestantProcess process() {
+        return process;
     }
 
     String jdbcUrl(int port) {

@@ -28,6 +28,7 @@ final class ConsumingTable {
                 .formatted(
                         decimal(figures.at("/roundTripMs/direct").asDouble()),
                         decimal(figures.at("/roundTripMs/proxy").asDouble())));
+        figures.path("warmUp").properties().forEach(it -> lines.add(ContestWarmUp.line(it.getKey(), it.getValue())));
         return lines;
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +39,20 @@ final class Contest implements AutoCloseable {
     private static final Duration LONGEST_DELIVERY = Duration.ofMinutes(3);
 
     private static final int AS_MANY_AS_IT_CAN = 0;
+    private static final int WARM_UP_STEP_SECONDS = 2;
 
     private final ContestServers servers;
     private final List<Runner> runners = new ArrayList<>();
 
     /** Blocks until all are ready. */
-    Contest(Home home, List<String> names) throws IOException, SQLException {
+    Contest(Home home, List<ContestEntry> entries) throws IOException, SQLException {
         servers = new ContestServers(home);
         try {
-            for (String name : names) {
-                runners.add(new Runner(name));
+            for (ContestEntry entry : entries) {
+                runners.add(new Runner(entry));
+            }
+            for (Runner runner : runners) {
+                runner.process.awaitAnswer();
             }
         } catch (IOException | SQLException | RuntimeException e) {
             close();
@@ -58,31 +63,34 @@ final class Contest implements AutoCloseable {
     /**
      * Blocks for minutes.
      *
-     * @return by contestant, the median of each figure
+     * @return by contestant, the median of each figure, the range of its rate, and the figures of its warm-up
      * @throws LocalException {@code EVENTS_LOST}
      */
-    JsonNode run(int rounds, int warmUp, List<Integer> rates, int seconds, Consumer<String> progress)
+    JsonNode run(int rounds, Duration warmUpLimit, List<Integer> rates, int seconds, Consumer<String> progress)
             throws IOException, SQLException {
+        var warmUps = new HashMap<String, ObjectNode>();
         for (Runner runner : runners) {
-            runner.measure(AS_MANY_AS_IT_CAN, warmUp);
+            warmUps.put(runner.name, new ContestWarmUp(warmUpLimit).run(runner.process, runner::warmUp, progress));
         }
+        var order = new ArrayList<>(runners);
         for (int round = 0; round < rounds; round++) {
-            for (Runner runner : runners) {
+            for (Runner runner : order) {
                 var measured = runner.measure(AS_MANY_AS_IT_CAN, seconds);
                 progress.accept("%s of %s: %s %s".formatted(round + 1, rounds, runner.name, measured));
                 measured.putObject("latencyMs");
                 runner.figures.add(measured);
             }
             for (int rate : rates) {
-                for (Runner runner : runners) {
+                for (Runner runner : order) {
                     var latency = runner.measure(rate, seconds).get("latencyMs");
                     progress.accept("%s of %s: %s %s/s %s".formatted(round + 1, rounds, runner.name, rate, latency));
                     runner.figures.getLast().withObject("latencyMs").set(rate + "/s", latency);
                 }
             }
+            Collections.rotate(order, 1);
         }
         ObjectNode medians = JSON.createObjectNode();
-        runners.forEach(runner -> medians.set(runner.name, Figures.median(runner.figures)));
+        runners.forEach(runner -> medians.set(runner.name, runner.summary().set("warmUp", warmUps.get(runner.name))));
         return medians;
     }
 
@@ -101,21 +109,39 @@ final class Contest implements AutoCloseable {
         private final Map<UUID, Instant> heard = new ConcurrentHashMap<>();
         private final ContestantProcess process;
 
-        Runner(String name) throws IOException, SQLException {
-            this.name = name;
+        Runner(ContestEntry entry) throws IOException, SQLException {
+            name = entry.name();
             var owner = servers.createDatabase(name, "orders", "id uuid primary key");
             servers.brokerAdmin().createVhost(name);
             hearing = hear();
             process = servers.start(
                     name,
-                    List.of("-jar", servers.jar(name.startsWith("warren-") ? "warren" : name)),
+                    entry.module(),
+                    entry.mainClass(),
                     Map.of(
                             "CONTEST_DATABASE",
                                     ContestServers.jdbcUrl(
                                             owner, servers.postgres().port()),
                             "CONTEST_BROKER", servers.brokerUri(name),
                             "CONTEST_NAME", name));
-            process.awaitAnswer();
+        }
+
+        /** Runs at full speed and then at a third of that rate, which leaves the JIT compiler a processor. */
+        double warmUp() throws IOException, SQLException {
+            double rate = measure(AS_MANY_AS_IT_CAN, WARM_UP_STEP_SECONDS)
+                    .path("eventsPerSecond")
+                    .asDouble();
+            measure((int) Math.ceil(rate / 3), WARM_UP_STEP_SECONDS);
+            return rate;
+        }
+
+        ObjectNode summary() {
+            var rates = figures.stream()
+                    .mapToDouble(it -> it.path("eventsPerSecond").asDouble())
+                    .summaryStatistics();
+            var summary = (ObjectNode) Figures.median(figures);
+            summary.putArray("eventsPerSecondRange").add(rates.getMin()).add(rates.getMax());
+            return summary;
         }
 
         private Connection hear() throws IOException {

@@ -7,6 +7,7 @@ import dev.warren.system.launcher.Home;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -23,13 +24,12 @@ import picocli.CommandLine.Option;
         })
 public final class ContestCommand extends WritingCommand {
 
-    private static final List<String> PUBLISHING_OPTIONS =
-            List.of("--contestants", "--warm-up", "--rates", "--seconds");
+    private static final List<String> PUBLISHING_OPTIONS = List.of("--contestants", "--rates", "--seconds");
 
     @Option(
             names = "--consuming",
             description = "Measure consuming instead of publishing, against a Spring AMQP listener with an inbox table."
-                    + " Can be combined with --rounds, --short and --json.")
+                    + " Can be combined with --rounds, --warm-up, --short and --json.")
     private boolean consuming;
 
     @Option(
@@ -41,9 +41,10 @@ public final class ContestCommand extends WritingCommand {
             names = "--contestants",
             split = ",",
             paramLabel = "NAME",
-            defaultValue = "by-hand,warren,warren-no-journal,spring-modulith,transaction-outbox",
-            description = "Implementations to measure (default: ${DEFAULT-VALUE}). warren-full-outbox is also"
-                    + " available.")
+            defaultValue =
+                    "by-hand,warren,warren-starter,warren-no-journal,spring-modulith,namastack,transaction-outbox",
+            description = "Implementations to measure (default: ${DEFAULT-VALUE}). warren-polling and"
+                    + " warren-full-outbox are also available.")
     private List<String> contestants = List.of();
 
     @Option(
@@ -55,8 +56,9 @@ public final class ContestCommand extends WritingCommand {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "20",
-            description = "Seconds to run at full speed before the measurement starts (default: ${DEFAULT-VALUE}).")
+            defaultValue = "120",
+            description = "Upper limit in seconds for warming each implementation until its rate is steady (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Option(
@@ -79,6 +81,7 @@ public final class ContestCommand extends WritingCommand {
     @Override
     public Integer call() throws IOException, SQLException {
         atLeast(1, "--rounds", rounds);
+        atLeast(1, "--warm-up", warmUp);
         if (consuming) {
             measureConsuming();
         } else {
@@ -97,7 +100,9 @@ public final class ContestCommand extends WritingCommand {
         JsonNode figures;
         try (var servers = new ContestServers(Home.here())) {
             figures = new ConsumingContest(servers, shortRun, this::progress)
-                    .run(shortRun && !isGiven("--rounds") ? 1 : rounds);
+                    .run(
+                            shortRun && !isGiven("--rounds") ? 1 : rounds,
+                            Duration.ofSeconds(shortRun && !isGiven("--warm-up") ? 0 : warmUp));
         }
         ConsumingTable.lines(figures).forEach(out()::println);
         if (json) {
@@ -112,17 +117,20 @@ public final class ContestCommand extends WritingCommand {
                     "--short requires --consuming. To shorten the publishing benchmark, use --rounds,"
                             + " --warm-up and --seconds");
         }
-        atLeast(1, "--warm-up", warmUp);
         atLeast(1, "--seconds", seconds);
         rates.forEach(rate -> atLeast(1, "--rates", rate));
+        var entries = contestants.stream().distinct().map(ContestEntry::named).toList();
         PrintWriter out = out();
         JsonNode figures;
-        try (var contest = new Contest(Home.here(), contestants)) {
-            figures = contest.run(rounds, warmUp, rates, seconds, this::progress);
+        try (var contest = new Contest(Home.here(), entries)) {
+            figures = contest.run(rounds, Duration.ofSeconds(warmUp), rates, seconds, this::progress);
         }
-        out.println("Throughput, CPU-ms per event by process, and milliseconds from commit to delivery at"
+        out.println("Throughput (range), CPU-ms per event by process, and milliseconds from commit to delivery at"
                 + " each rate (p50 / p99)");
         figures.properties().forEach(it -> out.println(row(it.getKey(), it.getValue())));
+        figures.properties()
+                .forEach(it -> out.println(
+                        ContestWarmUp.line(it.getKey(), it.getValue().path("warmUp"))));
         if (json) {
             out.println(figures);
         }
@@ -140,9 +148,11 @@ public final class ContestCommand extends WritingCommand {
     private static String row(String contestant, JsonNode figures) {
         var row = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%-18s %6.0f events/s",
+                "%-18s %6.0f events/s (%.0f to %.0f)",
                 contestant,
-                figures.path("eventsPerSecond").asDouble()));
+                figures.path("eventsPerSecond").asDouble(),
+                figures.at("/eventsPerSecondRange/0").asDouble(),
+                figures.at("/eventsPerSecondRange/1").asDouble()));
         figures.path("cpuMsPerEvent")
                 .properties()
                 .forEach(it -> row.append(String.format(

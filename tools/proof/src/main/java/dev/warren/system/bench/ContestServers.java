@@ -106,15 +106,16 @@ final class ContestServers implements AutoCloseable {
         }
     }
 
-    /** Returns the jar of a module in {@code tools/contest}. */
-    String jar(String module) {
+    private String jar(String module) {
         return home.project()
                 .resolve("tools/contest/%s/target/contestant.jar".formatted(module))
                 .toString();
     }
 
-    /** Starts a contestant, which {@link #close} stops before the servers. */
-    ContestantProcess start(String name, List<String> arguments, Map<String, String> environment) throws IOException {
+    /** Starts a contestant from a module in {@code tools/contest}. {@link #close} stops it before the servers. */
+    ContestantProcess start(String name, String module, String mainClass, Map<String, String> environment)
+            throws IOException {
+        var arguments = List.of("-cp", jar(module), "dev.warren.contest." + mainClass);
         var contestant = new ContestantProcess(name, arguments, environment, folder.resolve(name + ".log"));
         contestants.add(contestant);
         return contestant;

@@ -36,6 +36,16 @@ final class ContestantProcess implements AutoCloseable {
         answers = process.inputReader(StandardCharsets.UTF_8);
     }
 
+    String name() {
+        return name;
+    }
+
+    /** Returns how long the JIT compiler has been busy, including the time that it waited for a processor. */
+    Duration compilationTime() throws IOException {
+        send("compiled");
+        return Duration.ofMillis(Long.parseLong(awaitAnswer()));
+    }
+
     long pid() {
         return process.pid();
     }
