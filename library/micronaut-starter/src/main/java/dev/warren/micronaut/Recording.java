@@ -1,5 +1,6 @@
 package dev.warren.micronaut;
 
+import dev.warren.recording.MemoryTable;
 import io.micronaut.transaction.TransactionStatus;
 import io.micronaut.transaction.support.TransactionSynchronization;
 import java.sql.Connection;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A table in memory. It shows what is committed and what the caller's transaction wrote. Thread-safe. */
-final class Recording<E> {
+final class Recording<E> implements MemoryTable<E> {
 
     /** An application may also run with Warren disabled outside a test, where nothing clears the recording. */
     private static final int LIMIT = 10_000;
@@ -59,13 +60,15 @@ final class Recording<E> {
         }
     }
 
-    UUID add(E entry) {
+    @Override
+    public UUID add(E entry) {
         var id = UUID.randomUUID();
         append(new Change(id, entry));
         return id;
     }
 
-    void cancel(UUID id) {
+    @Override
+    public void cancel(UUID id) {
         append(new Change(id, null));
     }
 
@@ -84,13 +87,14 @@ final class Recording<E> {
         changes.remove(change);
     }
 
-    synchronized void clear() {
+    @Override
+    public synchronized void clear() {
         changes.clear();
     }
 
-    /** Returns the entries by id, oldest first. */
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
-    synchronized Map<UUID, E> visible() {
+    @Override
+    public synchronized Map<UUID, E> visible() {
         // A service that fails inside a transactional test only marks the test's transaction for rollback.
         Connection own = current.get()
                 .filter(transaction -> !transaction.isRollbackOnly())

@@ -5,17 +5,15 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.listeners.AnnotatedListener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.recording.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -52,17 +50,14 @@ public final class WarrenTester {
 
     /** Like {@link #published()}, for the events of one class or interface. */
     public <E> List<E> published(Class<E> type) {
-        return recorded().stream()
-                .filter(it -> it.due() == null)
-                .map(RecordedEvent::event)
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
+        return backend.events.published(type);
     }
 
     /** Returns the published and the scheduled events with their headers, oldest first, without cancelled ones. */
     public List<RecordedEvent> recorded() {
-        return List.copyOf(backend.recording.visible().values());
+        return backend.events.all().stream()
+                .map(it -> new RecordedEvent(it.event(), it.headers(), it.due()))
+                .toList();
     }
 
     /** Returns the data of the instances that the application started, oldest first. Their steps do not run. */
@@ -83,12 +78,12 @@ public final class WarrenTester {
      * @return why the start would be refused, each reason with its number of instances; empty if it would not
      */
     public List<String> checkSagas(DataSource database) throws SQLException {
-        return backend.checkSagas(database);
+        return backend.started().checkSagas(database);
     }
 
     /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
-        backend.recording.clear();
+        backend.events.clear();
         backend.sagas.clear();
     }
 
@@ -109,8 +104,7 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
-        ApplicationHeaders.check(headers);
-        var received = backend.transmit(event);
+        var received = backend.started().transmit(event);
         Class<?> type = received.event().getClass();
         var listeners = beans.getBean(ListenerMethods.class).all().stream()
                 .filter(it -> it.parameters().getFirst().equals(type))
@@ -118,12 +112,13 @@ public final class WarrenTester {
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
         }
-        var message = new MessageMetadata(UUID.randomUUID(), received.type(), Instant.now(), 1, null, headers);
+        var delivery = TestDelivery.of(received.type(), headers, beans.getBeansOfType(ConsumeInterceptor.class));
+        MessageMetadata message = delivery.message();
         for (AnnotatedListener listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
-            Object copy = backend.transmit(event).event();
+            Object copy = backend.started().transmit(event).event();
             Object[] arguments = listener.parameters().size() == 1 ? new Object[] {copy} : new Object[] {copy, message};
-            Runnable call = () -> intercepted(message, () -> listener.invoker().invoke(arguments));
+            Runnable call = () -> delivery.call(() -> listener.invoker().invoke(arguments));
             if (backend.transactions == null || !listener.options().transactional()) {
                 call.run();
             } else {
@@ -132,22 +127,6 @@ public final class WarrenTester {
                     return transaction;
                 });
             }
-        }
-    }
-
-    private void intercepted(MessageMetadata message, ConsumeInterceptor.Next listener) {
-        ConsumeInterceptor.Next chain = listener;
-        for (var interceptor :
-                List.copyOf(beans.getBeansOfType(ConsumeInterceptor.class)).reversed()) {
-            ConsumeInterceptor.Next next = chain;
-            chain = () -> interceptor.intercept(message, next);
-        }
-        try {
-            chain.proceed();
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new UndeclaredThrowableException(e);
         }
     }
 }

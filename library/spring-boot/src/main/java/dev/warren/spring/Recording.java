@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import dev.warren.recording.MemoryTable;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +14,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A table in memory. It shows what is committed and what the caller's transaction wrote. Thread-safe. */
-final class Recording<E> {
+final class Recording<E> implements MemoryTable<E> {
 
     /** An application may also run with Warren disabled outside a test, where nothing clears the recording. */
     private static final int LIMIT = 10_000;
@@ -34,13 +35,15 @@ final class Recording<E> {
         }
     }
 
-    UUID add(E entry) {
+    @Override
+    public UUID add(E entry) {
         var id = UUID.randomUUID();
         append(new Change(id, entry));
         return id;
     }
 
-    void cancel(UUID id) {
+    @Override
+    public void cancel(UUID id) {
         append(new Change(id, null));
     }
 
@@ -56,12 +59,13 @@ final class Recording<E> {
         changes.remove(change);
     }
 
-    synchronized void clear() {
+    @Override
+    public synchronized void clear() {
         changes.clear();
     }
 
-    /** Returns the entries by id, oldest first. */
-    synchronized Map<UUID, E> visible() {
+    @Override
+    public synchronized Map<UUID, E> visible() {
         Set<TransactionSynchronization> own = stepsThatCanStillCommit();
         var entries = new LinkedHashMap<UUID, E>();
         for (Change change : changes) {

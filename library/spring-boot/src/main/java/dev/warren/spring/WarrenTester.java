@@ -4,16 +4,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
-import dev.warren.messaging.events.ApplicationHeaders;
+import dev.warren.recording.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
@@ -46,17 +43,14 @@ public final class WarrenTester {
 
     /** Like {@link #published()}, for the events of one class or interface. */
     public <E> List<E> published(Class<E> type) {
-        return recorded().stream()
-                .filter(it -> it.due() == null)
-                .map(RecordedEvent::event)
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
+        return backend.events.published(type);
     }
 
     /** Returns the published and the scheduled events with their headers, oldest first, without cancelled ones. */
     public List<RecordedEvent> recorded() {
-        return List.copyOf(backend.recording.visible().values());
+        return backend.events.all().stream()
+                .map(it -> new RecordedEvent(it.event(), it.headers(), it.due()))
+                .toList();
     }
 
     /** Returns the data of the instances that the application started, oldest first. Their steps do not run. */
@@ -82,7 +76,7 @@ public final class WarrenTester {
 
     /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
-        backend.recording.clear();
+        backend.events.clear();
         backend.sagas.clear();
     }
 
@@ -103,7 +97,6 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
-        ApplicationHeaders.check(headers);
         var received = backend.transmit(event);
         Class<?> type = received.event().getClass();
         var listeners = application.listeners().stream()
@@ -114,24 +107,12 @@ public final class WarrenTester {
                     "This context has no @WarrenListener for %s. In a test slice, add the listener's class with @Import"
                             .formatted(type.getName()));
         }
-        var message = new MessageMetadata(UUID.randomUUID(), received.type(), Instant.now(), 1, null, headers);
+        var delivery = TestDelivery.of(received.type(), headers, application.all(ConsumeInterceptor.class));
+        MessageMetadata message = delivery.message();
         for (ListenerMethod listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
             Object copy = backend.transmit(event).event();
-            intercepted(message, () -> listener.deliver(copy, message, application.transactions()));
-        }
-    }
-
-    private void intercepted(MessageMetadata message, ConsumeInterceptor.Next listener) {
-        ConsumeInterceptor.Next chain = listener;
-        for (var interceptor : application.all(ConsumeInterceptor.class).reversed()) {
-            ConsumeInterceptor.Next next = chain;
-            chain = () -> interceptor.intercept(message, next);
-        }
-        try {
-            chain.proceed();
-        } catch (Exception e) {
-            ReflectionUtils.rethrowRuntimeException(e);
+            delivery.call(() -> listener.deliver(copy, message, application.transactions()));
         }
     }
 }

@@ -1,4 +1,6 @@
-package dev.warren.spring;
+package dev.warren.recording;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaModel;
@@ -6,22 +8,29 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /** The sagas that the application started or cancelled while Warren was disabled. Thread-safe. */
-final class RecordedSagas {
+@API(status = INTERNAL)
+public final class RecordedSagas {
 
     private static final int LONGEST_REASON = 1_000;
 
     private record Entry<V>(String saga, String key, V value) {}
 
-    private final Recording<Entry<Object>> starts = new Recording<>();
-    private final Recording<Entry<String>> cancellations = new Recording<>();
+    private final MemoryTable<Entry<Object>> starts;
+    private final MemoryTable<Entry<String>> cancellations;
 
-    synchronized <T> boolean start(SagaDefinition<T> saga, T data) {
+    public RecordedSagas(MemoryTable.Factory tables) {
+        starts = tables.create();
+        cancellations = tables.create();
+    }
+
+    public synchronized <T> boolean start(SagaDefinition<T> saga, T data) {
         return addIfAbsent(starts, new Entry<>(saga.name(), saga.start(data).key(), data));
     }
 
-    synchronized boolean cancel(SagaDefinition<?> saga, Object key, String reason) {
+    public synchronized boolean cancel(SagaDefinition<?> saga, Object key, String reason) {
         if (reason.isBlank() || reason.length() > LONGEST_REASON || reason.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
                     "The reason must be text of 1 to %s characters without a NUL character, but was blank or had %s"
@@ -30,22 +39,22 @@ final class RecordedSagas {
         return addIfAbsent(cancellations, new Entry<>(saga.name(), SagaModel.keyText(saga.name(), key), reason));
     }
 
-    <T> List<T> started(SagaDefinition<T> saga) {
+    public <T> List<T> started(SagaDefinition<T> saga) {
         return byKey(starts, saga.name()).values().stream()
                 .map(saga.model().type()::cast)
                 .toList();
     }
 
-    Map<String, String> cancelled(SagaDefinition<?> saga) {
+    public Map<String, String> cancelled(SagaDefinition<?> saga) {
         return byKey(cancellations, saga.name());
     }
 
-    void clear() {
+    public void clear() {
         starts.clear();
         cancellations.clear();
     }
 
-    private static <V> boolean addIfAbsent(Recording<Entry<V>> recording, Entry<V> entry) {
+    private static <V> boolean addIfAbsent(MemoryTable<Entry<V>> recording, Entry<V> entry) {
         if (byKey(recording, entry.saga()).containsKey(entry.key())) {
             return false;
         }
@@ -53,7 +62,7 @@ final class RecordedSagas {
         return true;
     }
 
-    private static <V> Map<String, V> byKey(Recording<Entry<V>> recording, String saga) {
+    private static <V> Map<String, V> byKey(MemoryTable<Entry<V>> recording, String saga) {
         var values = new LinkedHashMap<String, V>();
         for (Entry<V> entry : recording.visible().values()) {
             if (entry.saga().equals(saga)) {
