@@ -24,11 +24,6 @@
             <version>${warren.version}</version>
         </dependency>
         <dependency>
-            <groupId>dev.warren</groupId>
-            <artifactId>warren-console</artifactId>
-            <version>${warren.version}</version>
-        </dependency>
-        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>

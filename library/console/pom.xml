@@ -14,20 +14,7 @@
 
     <properties>
         <module.name>dev.warren.console</module.name>
-        <spring-boot.version>4.2.0</spring-boot.version>
     </properties>
-
-    <dependencyManagement>
-        <dependencies>
-            <dependency>
-                <groupId>org.springframework.boot</groupId>
-                <artifactId>spring-boot-dependencies</artifactId>
-                <version>${spring-boot.version}</version>
-                <type>pom</type>
-                <scope>import</scope>
-            </dependency>
-        </dependencies>
-    </dependencyManagement>
 
     <dependencies>
         <dependency>
@@ -35,27 +22,7 @@
             <artifactId>warren-messaging</artifactId>
         </dependency>
 
-        <!-- An adapter is active only in an application that already has its framework. -->
-        <dependency>
-            <groupId>dev.warren</groupId>
-            <artifactId>warren-spring-boot</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-webmvc</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-actuator</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.security</groupId>
-            <artifactId>spring-security-web</artifactId>
-            <optional>true</optional>
-        </dependency>
+        <!-- The Micronaut adapter is active only in an application that has the starter. The Spring Boot starter has its own adapter. -->
         <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>warren-micronaut-starter</artifactId>
@@ -84,8 +51,8 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-security</artifactId>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

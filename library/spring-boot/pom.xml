@@ -38,6 +38,11 @@
             <artifactId>warren-messaging</artifactId>
         </dependency>
         <dependency>
+            <!-- It is off until it is enabled, and an application may exclude it. -->
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-console</artifactId>
+        </dependency>
+        <dependency>
             <!-- Every Spring Boot manages this one. No starter for RabbitMQ has the same name and content in all of them. -->
             <groupId>org.springframework.amqp</groupId>
             <artifactId>spring-rabbit</artifactId>
@@ -49,6 +54,26 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-health</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-actuator-autoconfigure</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.servlet</groupId>
+            <artifactId>jakarta.servlet-api</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-web</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.security</groupId>
+            <artifactId>spring-security-web</artifactId>
             <optional>true</optional>
         </dependency>
         <dependency>
@@ -103,6 +128,12 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Not the starter, which would secure the applications of all other tests. -->
+            <groupId>org.springframework.security</groupId>
+            <artifactId>spring-security-config</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
             <scope>test</scope>
@@ -133,6 +164,26 @@
 
     <build>
         <plugins>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Every adapter of the console passes the same checks. A test jar would not exist in builds that skip tests. -->
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <compileSourceRoots>
+                                <root>${project.basedir}/src/test/java</root>
+                                <root>${project.basedir}/../console/src/test/java</root>
+                            </compileSourceRoots>
+                            <testIncludes>
+                                <include>dev/warren/spring/**/*.java</include>
+                                <include>dev/warren/console/Client.java</include>
+                                <include>dev/warren/console/LocalAccess.java</include>
+                            </testIncludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>com.github.siom79.japicmp</groupId>
                 <artifactId>japicmp-maven-plugin</artifactId>

@@ -1,4 +1,4 @@
-package dev.warren.console.spring;
+package dev.warren.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,11 +17,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
+import org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -44,7 +51,9 @@ class SpringConsoleIT {
 
     /** Authenticates users but admits everyone, so that the console's own rules decide. */
     @SpringBootConfiguration
-    @EnableAutoConfiguration
+    @EnableAutoConfiguration(
+            exclude = {HibernateJpaAutoConfiguration.class, DataJpaRepositoriesAutoConfiguration.class})
+    @EnableWebSecurity
     static class Mill {
         @Bean
         Sacks sacks() {
@@ -124,6 +133,17 @@ class SpringConsoleIT {
                             .body())
                     .contains("NOT_LOCAL");
         }
+    }
+
+    @Test
+    void an_application_may_exclude_the_console() {
+        new WebApplicationContextRunner()
+                .withClassLoader(new FilteredClassLoader("dev.warren.console"))
+                .withConfiguration(AutoConfigurations.of(ConsoleAutoConfiguration.class))
+                .run(context -> assertThat(ConditionEvaluationReport.get(context.getBeanFactory())
+                                .getConditionAndOutcomesBySource()
+                                .get(ConsoleAutoConfiguration.class.getName()))
+                        .anyMatch(it -> it.getOutcome().getMessage().contains("did not find required class")));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.warren.console.spring;
+package dev.warren.spring.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apiguardian.api.API.Status.INTERNAL;

@@ -1,4 +1,4 @@
-package dev.warren.console.spring;
+package dev.warren.spring.console;
 
 import dev.warren.console.ConsoleServer;
 import dev.warren.console.WarrenConsole;
@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Mounts the console if {@code warren.console.enabled} is true, and its endpoint if Actuator exposes it. */
 @AutoConfiguration(afterName = "dev.warren.spring.WarrenAutoConfiguration")
-@ConditionalOnClass(WarrenTemplate.class)
+@ConditionalOnClass(WarrenConsole.class)
 @ConditionalOnBean(WarrenTemplate.class)
 @ConditionalOnProperty(name = "warren.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ConsoleProperties.class)
@@ -29,9 +29,10 @@ class ConsoleAutoConfiguration {
     private static final String ENABLED = "warren.console.enabled";
     private static final int DEFAULT_PORT = 8000;
 
+    /** Builds the console's index before the first request needs it. */
     @Bean
     @ConditionalOnProperty(name = ENABLED, havingValue = "true")
-    ApplicationListener<ApplicationStartedEvent> warrenConsoleStatistics(WarrenTemplate template) {
+    ApplicationListener<ApplicationStartedEvent> warrenConsoleStartup(WarrenTemplate template) {
         return event -> template.warren().operations();
     }
 

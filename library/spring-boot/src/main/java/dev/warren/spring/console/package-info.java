@@ -1,5 +1,5 @@
 /** Mounts the console and its Actuator endpoint in a Spring Boot application. */
 @NullMarked
-package dev.warren.console.spring;
+package dev.warren.spring.console;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.warren.console.spring;
+package dev.warren.spring.console;
 
 import dev.warren.console.WarrenConsole;
 import dev.warren.spring.WarrenTemplate;
