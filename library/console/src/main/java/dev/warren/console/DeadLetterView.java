@@ -1,16 +1,11 @@
 package dev.warren.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DisplayedBody;
 import dev.warren.messaging.retry.FailedMessages;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,16 +47,13 @@ record DeadLetterView(
             String actor,
             @Nullable String note) {}
 
-    static DeadLetterView of(DeadLetter stored, List<Audit.Entry> auditLog) {
-        DeadLetter letter = stored.readable();
+    static DeadLetterView of(DeadLetter letter, List<Audit.Entry> auditLog) {
+        var body = DisplayedBody.of(letter);
         Map<String, Object> received = Headers.of(letter.properties());
         var headers = new TreeMap<String, String>();
         received.forEach((name, value) -> headers.put(name, String.valueOf(value)));
         headers.remove(FailedMessages.STACK_TRACE);
         headers.remove(FailedMessages.HISTORY);
-        boolean truncated = letter.body().length < letter.bodySize()
-                || MessageSize.wholeBody(letter.properties()).isPresent();
-        String text = text(letter.body(), truncated);
         return new DeadLetterView(
                 letter.id(),
                 letter.messageId(),
@@ -80,19 +72,12 @@ record DeadLetterView(
                         ? history.stream().map(String::valueOf).toList()
                         : List.of(),
                 headers,
-                text,
-                text == null ? Base64.getEncoder().encodeToString(letter.body()) : null,
-                letter.bodySize(),
-                truncated,
+                body.text(),
+                body.base64(),
+                body.size(),
+                body.truncated(),
                 auditLog.stream()
                         .map(it -> new Action(it.at(), it.action(), it.actor(), it.note()))
                         .toList());
-    }
-
-    /** A truncated body may end within a character. */
-    private static @Nullable String text(byte[] body, boolean truncated) {
-        var characters = CharBuffer.allocate(body.length);
-        var result = UTF_8.newDecoder().decode(ByteBuffer.wrap(body), characters, !truncated);
-        return result.isError() ? null : characters.flip().toString();
     }
 }

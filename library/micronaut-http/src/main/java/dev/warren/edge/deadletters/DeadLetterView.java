@@ -1,14 +1,10 @@
 package dev.warren.edge.deadletters;
 
-import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.deadletters.Audit;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DisplayedBody;
 import io.micronaut.core.annotation.Introspected;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,9 +80,8 @@ record DeadLetterView(
         }
     }
 
-    static DeadLetterView of(DeadLetter stored, List<Audit.Entry> deeds) {
-        DeadLetter letter = stored.readable();
-        String text = text(letter);
+    static DeadLetterView of(DeadLetter letter, List<Audit.Entry> deeds) {
+        var body = DisplayedBody.of(letter);
         return new DeadLetterView(
                 letter.id(),
                 letter.messageId(),
@@ -101,9 +96,9 @@ record DeadLetterView(
                 letter.properties().getContentType(),
                 letter.properties().getCorrelationId(),
                 headers(letter),
-                text,
-                text == null ? Base64.getEncoder().encodeToString(letter.body()) : null,
-                letter.bodySize(),
+                body.text(),
+                body.base64(),
+                body.size(),
                 deeds);
     }
 
@@ -124,14 +119,5 @@ record DeadLetterView(
             case List<?> list -> list.stream().map(DeadLetterView::shown).toList();
             default -> value.toString();
         };
-    }
-
-    /** A body of which a part is missing may end within a character. */
-    private static @Nullable String text(DeadLetter letter) {
-        boolean isWhole = letter.body().length == letter.bodySize()
-                && MessageSize.wholeBody(letter.properties()).isEmpty();
-        var characters = CharBuffer.allocate(letter.body().length);
-        var result = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(letter.body()), characters, isWhole);
-        return result.isError() ? null : characters.flip().toString();
     }
 }
