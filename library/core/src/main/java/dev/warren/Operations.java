@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.migrations.BackgroundIndex;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Programs;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class Operations {
     private final ScheduledEvents scheduledEvents;
     private final OperatorLog log;
     private final DeadLetterGroups deadLetterGroups;
+    private final BackgroundIndex causeIndex;
 
     Operations(Description description, Messaging messaging, List<HandlerDefinition> handlers) {
         var infrastructure = messaging.infrastructure();
@@ -30,8 +32,13 @@ public final class Operations {
         statistics = new Statistics(participant, handlers, infrastructure.meters());
         scheduledEvents = new ScheduledEvents(participant, infrastructure.database(), infrastructure.clock());
         log = new OperatorLog(infrastructure.database(), infrastructure.clock());
-        deadLetterGroups = new DeadLetterGroups(
-                messaging.deadLetters().orElseThrow(), infrastructure.database(), infrastructure.clock());
+        deadLetterGroups = new DeadLetterGroups(messaging.deadLetters().orElseThrow(), infrastructure.database());
+        causeIndex = new BackgroundIndex(
+                DeadLetterGroups.INDEX,
+                DeadLetterGroups.INDEX_DEFINITION,
+                infrastructure.database(),
+                messaging.configuration().migrations());
+        causeIndex.start();
     }
 
     public String service() {
@@ -57,5 +64,14 @@ public final class Operations {
 
     public DeadLetterGroups deadLetterGroups() {
         return deadLetterGroups;
+    }
+
+    /** Returns the index without which each group of dead letters reads the whole table. */
+    public BackgroundIndex causeIndex() {
+        return causeIndex;
+    }
+
+    void close() {
+        causeIndex.close();
     }
 }

@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -15,8 +14,6 @@ import org.apiguardian.api.API;
 /** Audits the actions that have no audit table of their own, and reads all audit tables. Blocks. Thread-safe. */
 @API(status = INTERNAL)
 public final class OperatorLog {
-
-    private static final Duration RETENTION = Duration.ofDays(365);
 
     private static final String INSERT =
             "insert into warren_console_audit (at, id, action, target, actor) values (?, ?, ?, ?, ?)";
@@ -52,7 +49,6 @@ public final class OperatorLog {
                 return false;
             }
             Sql.update(transaction, INSERT, now, UUID.randomUUID(), action, target, actor);
-            Sql.update(transaction, "delete from warren_console_audit where at < ?", now.minus(RETENTION));
             return true;
         });
     }

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -43,6 +44,9 @@ public final class Statistics {
             double totalMillis,
             double maxMillis) {}
 
+    /** The application may have no registry, or one that resets its counters at each export. */
+    static final class Meters extends SimpleMeterRegistry {}
+
     private final Participant service;
     private final List<HandlerDefinition> handlers;
     private final MeterRegistry meters;
@@ -50,13 +54,9 @@ public final class Statistics {
     Statistics(Participant service, List<HandlerDefinition> handlers, MeterRegistry registry) {
         this.service = service;
         this.handlers = handlers;
-        if (registry instanceof CompositeMeterRegistry composite) {
-            // The application may have no registry, or one that resets its counters at each export.
-            meters = new SimpleMeterRegistry();
-            composite.add(meters);
-        } else {
-            meters = registry;
-        }
+        Set<MeterRegistry> parts =
+                registry instanceof CompositeMeterRegistry composite ? composite.getRegistries() : Set.of();
+        meters = parts.stream().filter(Meters.class::isInstance).findAny().orElse(registry);
     }
 
     public Totals totals() {

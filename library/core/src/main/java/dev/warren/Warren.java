@@ -397,7 +397,7 @@ public final class Warren implements AutoCloseable {
         return messaging.deadLetters().orElseThrow();
     }
 
-    /** Returns what the console needs beyond the stable API. Its statistics count from the first call. */
+    /** Returns what the console needs beyond the stable API. The first call starts to build its index. */
     @API(status = INTERNAL)
     public synchronized Operations operations() {
         if (operations == null) {
@@ -443,7 +443,7 @@ public final class Warren implements AutoCloseable {
             messaging.handlers().get().close();
         }
         if (operations != null) {
-            operations.deadLetterGroups().close();
+            operations.close();
         }
         repeats.close();
         commits.close();

@@ -539,7 +539,7 @@ public final class WarrenBuilder {
         // There may be several services in one process.
         var ownMeters = new CompositeMeterRegistry();
         ownMeters.config().commonTags("service", service.name);
-        ownMeters.add(meters);
+        ownMeters.add(meters).add(new Statistics.Meters());
         var engine = new Messaging(
                 (setting, type) -> settings.get(setting),
                 new Infrastructure(

@@ -38,6 +38,9 @@ final class DeadLetterRoutes {
     /** AMQP's limit for a property and for the name of a header. */
     private static final int LONGEST_NAME = 255;
 
+    /** Without the index, each group on a page reads all parked dead letters. */
+    private static final int MOST_WITHOUT_INDEX = 5_000;
+
     /** The key is a text, because JavaScript would round a number of 64 bits. */
     private record GroupView(
             String key,
@@ -83,8 +86,22 @@ final class DeadLetterRoutes {
 
     private static Page<GroupView> groups(Call call) throws SQLException {
         int limit = call.parameters().limit();
+        requireIndexIfLarge(call);
         var rows = grouped(call).list(call.parameters().number("cursor").orElse(Long.MAX_VALUE), limit + 1);
         return Page.of(rows.stream().map(GroupView::of).toList(), limit, last -> Long.parseLong(last.key()) - 1);
+    }
+
+    /** Otherwise each refresh of the page would start a query that occupies the database for minutes. */
+    private static void requireIndexIfLarge(Call call) throws SQLException {
+        long parked = letters(call).parked();
+        if (parked > MOST_WITHOUT_INDEX && !call.operations().causeIndex().isReady()) {
+            throw new Problem(
+                    503,
+                    "INDEX_NOT_READY",
+                    ("Grouping %s dead letters requires the index %s, which is not ready. Try again in a minute."
+                                    + " If the index cannot be built, the service's log explains why")
+                            .formatted(parked, DeadLetterGroups.INDEX));
+        }
     }
 
     /** A forecast is audited because it runs handlers, whose work outside the transaction is not rolled back. */

@@ -42,7 +42,7 @@ public final class WarrenConsole {
 
     /** Returns a console for a running service. It serves nothing until it is mounted. */
     public static WarrenConsole of(Warren warren) {
-        warren.operations(); // starts the statistics
+        warren.operations(); // starts to build the index
         return of(() -> warren);
     }
 

@@ -5,10 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.Event;
+import dev.warren.Warren;
+import dev.warren.local.Await;
+import dev.warren.local.TestDatabase;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Redrive;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -16,6 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsoleApiIT {
+
+    @Event("parcel.sent.v1")
+    record ParcelSent(int number) {}
 
     private static Bakery bakery;
     private static ConsoleServer server;
@@ -92,6 +104,79 @@ class ConsoleApiIT {
                 .doesNotHaveDuplicates()
                 .allMatch(it -> it.get("reason").asText().contains("no rye"));
         assertThat(all("/api/dead-letters?limit=2&status=PARKED")).hasSize(5).doesNotHaveDuplicates();
+    }
+
+    /** A forecast skips a non-transactional handler, so none of its failures is predicted. */
+    @Test
+    @SuppressWarnings("try") // the pool is only closed
+    void a_group_is_redriven_at_the_configured_rate_until_ten_unpredicted_failures() throws Exception {
+        var calls = new AtomicInteger();
+        DataSource database = TestDatabase.fresh().pool();
+        try (var pool = (AutoCloseable) database;
+                var warren = Warren.service("courier")
+                        .database(database)
+                        .broker(bakery.vhost.amqpUri().toString())
+                        .set("messaging.dead-letters.redrive-rate", 12)
+                        .publishes(ParcelSent.class)
+                        .handler(
+                                "van",
+                                ParcelSent.class,
+                                h -> h.retries(Retries.NONE).nonTransactional((parcel, message) -> {
+                                    // After 30 deliveries and the canary, one of the next ten succeeds.
+                                    if (calls.incrementAndGet() != 32) {
+                                        throw new IllegalStateException("the van has broken down");
+                                    }
+                                }))
+                        .start()) {
+            warren.awaitBroker(Await.LIMIT);
+            Sql.transact(database, transaction -> {
+                for (int number = 0; number < 30; number++) {
+                    warren.publish(transaction, new ParcelSent(number));
+                }
+                return transaction;
+            });
+            await().until(() -> warren.deadLetters().parked() == 30);
+
+            try (var console = WarrenConsole.of(warren).listen(0)) {
+                Client operator = Client.of(console.uri().getPort()).changing();
+                assertThat(operator.get("/api/overview")
+                                .json()
+                                .at("/handlers/0/failures")
+                                .asInt())
+                        .as("failures from before the console was mounted")
+                        .isEqualTo(30);
+                assertThatTheRedriveStopsEarly(warren, operator);
+                assertThatManyDeadLettersAreGroupedOnlyWithTheIndex(warren, database, operator);
+            }
+        }
+    }
+
+    private static void assertThatTheRedriveStopsEarly(Warren warren, Client operator) throws IOException {
+        JsonNode group = operator.get("/api/dead-letters/groups").json().at("/items/0/key");
+
+        JsonNode started = operator.post("/api/dead-letters/redrive?group=" + group.asText(), "")
+                .json();
+
+        UUID id = UUID.fromString(started.get("id").asText());
+        Redrive ended =
+                await().until(() -> warren.deadLetters().findRedrive(id), it -> it.status() != Redrive.Status.RUNNING);
+        assertThat(ended.outcome()).contains("too many messages failed", "the van has broken down");
+        assertThat(ended.sent()).as("the canary, ten, and one second's worth").isEqualTo(1 + 10 + 12);
+        assertThat(ended.handled()).isEqualTo(1);
+        await().until(() -> warren.deadLetters().parked() == 29);
+    }
+
+    private static void assertThatManyDeadLettersAreGroupedOnlyWithTheIndex(
+            Warren warren, DataSource database, Client operator) throws Exception {
+        await().until(warren.operations().causeIndex()::isReady);
+        Sql.transact(database, transaction -> Sql.update(transaction, """
+                insert into dead_letters select gen_random_uuid(), n, '', null, 'no road ' || n, 'van', 1, now(), now(),
+                'PARKED', 1, '', '' from generate_series(1, 5000) as n"""));
+        await().until(() -> warren.deadLetters().parked() > 5_000);
+        assertThat(operator.get("/api/dead-letters/groups").body()).contains("\"more\":true");
+
+        Sql.transact(database, transaction -> Sql.update(transaction, "drop index dead_letters_by_cause"));
+        assertThat(operator.get("/api/dead-letters/groups").body()).contains("INDEX_NOT_READY");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ConsoleController implements ApplicationEventListener<ServerStartupEvent> 
         return environment.getProperty("warren.console." + name, String.class, otherwise);
     }
 
-    /** Starts the statistics, and makes a wrong property fail the start instead of the first request. */
+    /** Starts to build the index, and makes a wrong property fail the start instead of the first request. */
     @Override
     public void onApplicationEvent(ServerStartupEvent event) {
         template.warren().operations();

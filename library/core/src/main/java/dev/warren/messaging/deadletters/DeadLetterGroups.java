@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -15,21 +14,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Groups the parked dead letters by handler, event type and cause. Reasons that differ only in ids and numbers are one
- * cause. The time to read a page does not depend on the number of dead letters. Thread-safe; all methods block.
+ * cause. With the {@link #INDEX}, the time to read a page does not depend on the number of dead letters. Thread-safe;
+ * all methods block.
  */
 @API(status = INTERNAL)
-public final class DeadLetterGroups implements AutoCloseable {
+public final class DeadLetterGroups {
 
     /** Counting stops here, and so do the actions on a group that block their caller. */
     public static final int MOST_COUNTED = 1_000;
 
-    /** Messages per second. */
-    private static final int REDRIVE_RATE = 50;
+    /** A change of its definition needs a new name, because an index that exists is not built again. */
+    public static final String INDEX = "dead_letters_by_cause";
 
-    /** Must equal the expression of the optional index {@code dead_letters_by_cause} in the manual. */
     private static final String KEY = """
             hashtextextended(handler || ' ' || coalesce(type, '') || ' '
                 || regexp_replace(left(reason, 1000), '[0-9A-Za-z_-]*[0-9][0-9A-Za-z_-]*', '#', 'g'), 0)""";
+
+    public static final String INDEX_DEFINITION = "on dead_letters (" + KEY + ", id) where status = 'PARKED'";
 
     /** Jumps from key to key in the index, because {@code group by} would read every row. */
     private static final String GROUPS = """
@@ -79,12 +80,10 @@ public final class DeadLetterGroups implements AutoCloseable {
 
     private final DeadLetters letters;
     private final DataSource database;
-    private final Redrives redrives;
 
-    public DeadLetterGroups(DeadLetters letters, DataSource database, Clock clock) {
+    public DeadLetterGroups(DeadLetters letters, DataSource database) {
         this.letters = letters;
         this.database = database;
-        redrives = new Redrives(letters, database, REDRIVE_RATE, clock);
     }
 
     /** Returns the groups in descending order of their keys, starting at {@code from}. */
@@ -112,7 +111,7 @@ public final class DeadLetterGroups implements AutoCloseable {
 
     /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for a whole group. */
     public Redrive redrive(long key, boolean force, String actor) throws SQLException {
-        return redrives.start(oldest(key, Integer.MAX_VALUE), force, actor);
+        return letters.redrive(oldest(key, Integer.MAX_VALUE), force, actor);
     }
 
     private static Group group(Row row) throws SQLException {
@@ -135,11 +134,5 @@ public final class DeadLetterGroups implements AutoCloseable {
                 row.number("attempts"),
                 row.time("last_failed_at"),
                 DeadLetter.Status.PARKED);
-    }
-
-    /** Stops a running redrive after its current message. */
-    @Override
-    public void close() {
-        redrives.close();
     }
 }

@@ -288,6 +288,10 @@ public final class DeadLetters implements AutoCloseable {
      */
     public Redrive redrive(Filter filter, boolean force, String actor) throws SQLException {
         List<UUID> ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
+        return redrive(ids, force, actor);
+    }
+
+    Redrive redrive(List<UUID> ids, boolean force, String actor) throws SQLException {
         return redrives.start(ids, force, actor);
     }
 

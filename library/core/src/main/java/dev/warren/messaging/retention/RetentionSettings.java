@@ -33,8 +33,9 @@ public record RetentionSettings(
 
         @Setting(
                 usual = "365d",
-                meaning = "How long the audit logs of dead letters and sagas, and records of bulk redrives, are kept,"
-                        + " 1 d to 3650 d")
+                meaning =
+                        "How long the audit logs of dead letters, sagas and the console, and records of bulk redrives,"
+                                + " are kept, 1 d to 3650 d")
         Duration audit,
 
         @Setting(usual = "1m", meaning = "Pause between two cleanup runs, 1 s to 1 d")
@@ -67,6 +68,7 @@ public record RetentionSettings(
                 AgedRows.deleted("dead_letter_audit", "at", audit),
                 AgedRows.deleted("redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("warren_sagas", "expires_at", Duration.ZERO),
-                AgedRows.deleted("warren_saga_audit", "at", audit));
+                AgedRows.deleted("warren_saga_audit", "at", audit),
+                AgedRows.deleted("warren_console_audit", "at", audit));
     }
 }

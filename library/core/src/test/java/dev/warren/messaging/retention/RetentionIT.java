@@ -97,7 +97,8 @@ class RetentionIT {
                         "dead_letter_audit",
                         "redrives",
                         "warren_sagas",
-                        "warren_saga_audit");
+                        "warren_saga_audit",
+                        "warren_console_audit");
     }
 
     @Test
