@@ -26,6 +26,11 @@
             <version>${warren.version}</version>
         </dependency>
         <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-console</artifactId>
+            <version>${warren.version}</version>
+        </dependency>
+        <dependency>
             <!-- Only for TLS: the version that the Micronaut platform manages trusts every certificate. -->
             <groupId>com.rabbitmq</groupId>
             <artifactId>amqp-client</artifactId>

@@ -1,8 +1,10 @@
 package com.example.shop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -41,6 +43,10 @@ class OrdersTest {
             await().atMost(1, MINUTES).until(() -> letters.parked() == 1);
             assertEquals(3, letters.list(Filter.PARKED, Optional.empty(), 1).getFirst().attempts());
             assertEquals(List.of(book), orders.parcels());
+
+            try (var groups = application.getURI().resolve("/warren/api/dead-letters/groups").toURL().openStream()) {
+                assertTrue(new String(groups.readAllBytes(), UTF_8).contains("no pen"));
+            }
 
             orders.restock("pen");
 
