@@ -113,7 +113,8 @@ public final class DeadLettersCommand extends WritingCommand {
             }
             throw new LocalException(
                     "NOT_FOUND",
-                    "no service has a dead letter " + id + ". To see the ids, run ./warren dead-letters list");
+                    "no service has a dead letter %s. To see the ids, run ./warren dead-letters list%s"
+                            .formatted(id, url == null ? "" : " --url " + url));
         }
     }
 

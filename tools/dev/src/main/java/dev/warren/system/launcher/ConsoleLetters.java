@@ -26,6 +26,7 @@ public final class ConsoleLetters implements Letters {
     /** Holds the value of the Authorization header. An option would show it in the list of processes. */
     public static final String AUTHORIZATION = "WARREN_CONSOLE_AUTHORIZATION";
 
+    private static final int HIGHEST_PORT = 65_535;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
@@ -40,11 +41,18 @@ public final class ConsoleLetters implements Letters {
             .build();
 
     private final String api;
+    private final boolean isActuator;
+    private final String service;
     private final Optional<String> authorization;
 
-    /** @param url the address of the console's page */
+    /**
+     * Asks the service for its name, and blocks until it answers.
+     *
+     * @param url the address of the console's page or of the Actuator endpoint
+     */
     public ConsoleLetters(URI url, Optional<String> authorization) {
         if (url.getHost() == null
+                || url.getPort() > HIGHEST_PORT
                 || url.getUserInfo() != null
                 || !String.valueOf(url.getScheme()).matches("https?")) {
             throw new LocalException(
@@ -56,14 +64,27 @@ public final class ConsoleLetters implements Letters {
             throw new LocalException("BAD_OPTION", AUTHORIZATION + " must be one line, such as: Bearer TOKEN");
         }
         this.authorization = authorization.filter(it -> !it.isBlank());
-        api = "%s://%s%s/api/"
+        String base = "%s://%s%s/"
                 .formatted(
                         url.getScheme(), url.getRawAuthority(), url.getRawPath().replaceFirst("/+$", ""));
+        Response session = send(requestTo(base + "api/session"));
+        // The endpoint has the API's routes directly below its own path, so it reports this one as unknown.
+        isActuator = session.isNotFound();
+        api = isActuator ? base : base + "api/";
+        if (isActuator) {
+            session = send(request("session"));
+        }
+        // Other services use the code NOT_FOUND too.
+        if (session.status() == 404
+                || (session.status() == 200 && !session.body().has("service"))) {
+            throw noConsole(base, session);
+        }
+        service = accepted(session).path("service").asText();
     }
 
     /** Returns the service's name. */
     public String service() {
-        return get("session").path("service").asText();
+        return service;
     }
 
     @Override
@@ -74,16 +95,16 @@ public final class ConsoleLetters implements Letters {
     @Override
     public Optional<JsonNode> find(UUID id) {
         Response response = send(request("dead-letters/" + id));
-        return response.body().path("code").asText().equals("NOT_FOUND")
-                ? Optional.empty()
-                : Optional.of(accepted(response));
+        return response.isNotFound() ? Optional.empty() : Optional.of(accepted(response));
     }
 
     @Override
     public JsonNode discard(UUID id, String reason) {
-        return post(
-                "dead-letters/%s/discard".formatted(id),
-                JSON.createObjectNode().put("reason", reason).toString());
+        String path = "dead-letters/%s/discard".formatted(id);
+        // Actuator takes parameters only in the query, where a long reason may not fit.
+        return isActuator
+                ? post(path + "?" + parameter("reason", Optional.of(reason)).substring(1), "{}")
+                : post(path, JSON.createObjectNode().put("reason", reason).toString());
     }
 
     @Override
@@ -132,25 +153,36 @@ public final class ConsoleLetters implements Letters {
     }
 
     private HttpRequest.Builder request(String path) {
-        var request = HttpRequest.newBuilder(URI.create(api + path))
-                .timeout(READ_TIMEOUT)
-                .header("Accept", "application/json");
+        return requestTo(api + path);
+    }
+
+    private HttpRequest.Builder requestTo(String url) {
+        var request =
+                HttpRequest.newBuilder(URI.create(url)).timeout(READ_TIMEOUT).header("Accept", "application/json");
         authorization.ifPresent(it -> request.header("Authorization", it));
         return request;
     }
 
-    private record Response(int status, JsonNode body) {}
+    private record Response(int status, JsonNode body) {
 
-    private Response send(HttpRequest.Builder request) {
+        boolean isNotFound() {
+            return body.path("code").asText().equals("NOT_FOUND");
+        }
+    }
+
+    private Response send(HttpRequest.Builder builder) {
+        HttpRequest request = builder.build();
         try {
-            var response = http.send(request.build(), BodyHandlers.ofString());
+            var response = http.send(request, BodyHandlers.ofString());
             return new Response(response.statusCode(), json(response.body()));
         } catch (IOException e) {
             throw new LocalException(
-                    "NO_ANSWER", "%s is unreachable (%s). Check --url".formatted(api, Failures.inWords(e)), e);
+                    "NO_ANSWER",
+                    "%s is unreachable (%s). Check --url".formatted(request.uri(), Failures.inWords(e)),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LocalException("INTERRUPTED", "the call to %s was interrupted".formatted(api), e);
+            throw new LocalException("INTERRUPTED", "the call to %s was interrupted".formatted(request.uri()), e);
         }
     }
 
@@ -177,9 +209,13 @@ public final class ConsoleLetters implements Letters {
                     "%s answered with status %s. Set %s to a valid Authorization header, such as: Bearer TOKEN"
                             .formatted(api, response.status(), AUTHORIZATION));
         }
-        throw new LocalException(
+        throw noConsole(api, response);
+    }
+
+    private static LocalException noConsole(String url, Response response) {
+        return new LocalException(
                 "NO_CONSOLE",
                 "%s answered with status %s and is not a console. Check --url and warren.console.enabled"
-                        .formatted(api, response.status()));
+                        .formatted(url, response.status()));
     }
 }

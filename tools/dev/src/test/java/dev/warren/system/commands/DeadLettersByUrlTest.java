@@ -37,12 +37,14 @@ class DeadLettersByUrlTest {
             LETTER);
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
+    private final List<String> queries = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/ops/warren/api/", this::answer);
         server.createContext("/private", exchange -> send(exchange, 401, "Sign in"));
+        server.createContext("/actuator/warren/", this::answer);
         server.start();
     }
 
@@ -66,10 +68,26 @@ class DeadLettersByUrlTest {
     }
 
     @Test
+    void the_actuator_endpoint_gets_its_parameters_in_the_query() {
+        assertThat(run("discard", ID, "--reason", "stale", "--url", url("/actuator/warren")))
+                .contains("DISCARDED");
+
+        assertThat(queries).containsExactly("reason=stale");
+    }
+
+    @Test
+    void an_unknown_id_is_answered_with_the_command_that_lists_this_service() {
+        assertThat(run("show", ID.replace('1', '2'), "--url", url("/ops/warren")))
+                .contains("dead-letters list --url " + url("/ops/warren"));
+    }
+
+    @Test
     void a_wrong_url_or_missing_credentials_are_explained() {
         assertThat(run("list", "--url", url("/elsewhere"))).contains("NO_CONSOLE", "404");
+        assertThat(run("list", "--url", url("/actuator/warren/other"))).contains("NO_CONSOLE", "404");
         assertThat(run("list", "--url", url("/private"))).contains("WARREN_CONSOLE_AUTHORIZATION");
         assertThat(run("list", "--url", "localhost:8080")).contains("BAD_OPTION");
+        assertThat(run("list", "--url", "http://127.0.0.1:80800")).contains("BAD_OPTION");
         assertThat(run("list", "--url", url("/ops/warren"), "--service", "bakery"))
                 .contains("leave out --service");
     }
@@ -77,6 +95,7 @@ class DeadLettersByUrlTest {
     private void answer(HttpExchange exchange) throws IOException {
         var headers = exchange.getRequestHeaders();
         if (exchange.getRequestMethod().equals("POST")) {
+            queries.add(exchange.getRequestURI().getQuery());
             changes.add(String.join(
                     " ",
                     headers.getFirst("X-Warren-Console"),
@@ -85,8 +104,13 @@ class DeadLettersByUrlTest {
                     new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
         }
         exchange.getResponseHeaders().set("Set-Cookie", "session=s1; Path=/");
-        String path = exchange.getRequestURI().getPath().replace("/ops/warren/api/", "");
-        send(exchange, 200, ANSWERS.get(exchange.getRequestMethod() + " " + path));
+        String path = exchange.getRequestURI().getPath().replaceFirst("/ops/warren/api/|/actuator/warren/", "");
+        String answer = ANSWERS.get(exchange.getRequestMethod() + " " + path);
+        if (answer == null) {
+            send(exchange, 404, "{\"code\": \"NOT_FOUND\", \"detail\": \"There is none\"}");
+        } else {
+            send(exchange, 200, answer);
+        }
     }
 
     private static void send(HttpExchange exchange, int status, String body) throws IOException {
