@@ -101,7 +101,7 @@ public final class RabbitNode implements AutoCloseable {
                 .redirectOutput(files.startOutput().toFile());
         // Settings of a caller's own broker would change this one.
         builder.environment().keySet().removeIf(name -> name.startsWith("RABBITMQ_") || name.startsWith("ERL_"));
-        builder.environment().putAll(files.environment(state));
+        builder.environment().putAll(files.serverEnvironment(state));
         try {
             return builder.start();
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.warren.local;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 /** The files and the environment of a private node, all inside its folder. */
 record RabbitNodeFiles(Path folder) {
     private static final int SHOWN = 12;
+    private static final String PRELOAD = "preload.erl";
 
     Path log() {
         return folder.resolve("logs/broker.log");
@@ -41,7 +44,9 @@ record RabbitNodeFiles(Path folder) {
                 folder.resolve("definitions.json"),
                 new RabbitAdministrator(state.user(), state.password()).definitions(state.vhost()));
         PrivateFile.write(folder.resolve("rabbitmq-env.conf"), "");
-        try {
+        try (InputStream script = RabbitNodeFiles.class.getResourceAsStream(PRELOAD)) {
+            PrivateFile.write(
+                    folder.resolve(PRELOAD), Objects.requireNonNull(script).readAllBytes());
             Files.deleteIfExists(pid());
             if (Files.exists(log())) {
                 Files.move(log(), folder.resolve("logs/broker.previous.log"), StandardCopyOption.REPLACE_EXISTING);
@@ -56,6 +61,8 @@ record RabbitNodeFiles(Path folder) {
                 %s
                 load_definitions = %s
                 log.file.level = info
+                log.file.rotation.size = 20971520
+                log.file.rotation.count = 4
                 # Laptops and build machines: say stop early enough, but not before a load test has begun.
                 vm_memory_high_watermark.absolute = 2GB
                 disk_free_limit.absolute = 200MB
@@ -113,6 +120,14 @@ record RabbitNodeFiles(Path folder) {
                 "RABBITMQ_LOGS", log(),
                 "RABBITMQ_PID_FILE", pid());
         files.forEach((name, file) -> environment.put(name, file.toString()));
+        return environment;
+    }
+
+    /** Adds the script that shortens the boot. Erlang runs {@code ERL_AFLAGS} first, in the node's folder. */
+    Map<String, String> serverEnvironment(RabbitNodeState state) {
+        Map<String, String> environment = environment(state);
+        environment.put("ERL_AFLAGS", "-eval 'file:eval(\"" + PRELOAD + "\")'");
+        environment.merge("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", " -warren_preload", String::concat);
         return environment;
     }
 
