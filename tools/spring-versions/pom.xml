@@ -116,7 +116,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m</argLine>
                         <systemPropertyVariables>
                             <boot.version>${boot.version}</boot.version>
                             <!-- The example's readiness group needs the probes, which Spring Boot 4 enables by default. -->

@@ -15,8 +15,12 @@ public final class Jvm {
     public static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    /** It ends before it pays to compile in full. */
-    private static final List<String> BRIEF = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    /**
+     * For a JVM that exits before C2 pays off. With C1 alone the code cache is small, and a growing code cache or
+     * metaspace would trigger full collections.
+     */
+    public static final List<String> SHORT_LIVED =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m", "-XX:MetaspaceSize=128m");
 
     private Jvm() {}
 
@@ -29,7 +33,7 @@ public final class Jvm {
 
     /** The same for a program that a test starts and soon ends, in this one's {@link #place}. */
     public static List<String> brief(String... arguments) {
-        return command(Stream.of(BRIEF, place(), List.of(arguments))
+        return command(Stream.of(List.of("-XX:+UseSerialGC"), SHORT_LIVED, place(), List.of(arguments))
                 .flatMap(List::stream)
                 .toList());
     }

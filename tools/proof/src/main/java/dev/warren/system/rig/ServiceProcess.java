@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -107,7 +106,8 @@ public final class ServiceProcess implements AutoCloseable {
             throw new LocalException(
                     "STILL_RUNNING", name + " is already running as process " + pid() + "; stop or kill it first");
         }
-        var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:ErrorFile=" + log + ".crash"));
+        var flags = new ArrayList<>(Jvm.SHORT_LIVED);
+        flags.add("-XX:ErrorFile=" + log + ".crash");
         flags.add("-Xlog:cds+dynamic=info:file=\"%s\"::filecount=0".formatted(cdsLog()));
         flags.addAll(Jvm.place());
         flags.addAll(extras.jvmFlags());
