@@ -63,6 +63,10 @@
         <test.classes>concurrent</test.classes>
         <!-- How many of the latter at a time, those included that wait for one another. -->
         <test.threads>4</test.threads>
+        <!-- Of each JVM that runs tests. A growing code cache or metaspace would trigger full garbage collections. -->
+        <test.memory>-Xmx${test.heap} -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages}</test.memory>
+        <!-- ./warren test asks for huge pages where Linux provides them. -->
+        <test.pages />
         <!-- Further flags for each JVM that runs tests. -->
         <test.flags />
         <!-- On the module path; each library has its own. -->
@@ -504,7 +508,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
+                        <argLine>${test.memory} ${test.place} ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
                         <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -531,7 +535,7 @@
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-                        <argLine>-Xmx${test.heap} ${test.place} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
+                        <argLine>${test.memory} ${test.place} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
                         <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -756,11 +760,38 @@
             </build>
         </profile>
         <profile>
-            <!-- What ./warren test runs. A small code cache would trigger full garbage collections. -->
+            <!-- For ./warren up, until the first regular build. Only ./warren documents and the tests read the OpenAPI parts. -->
+            <id>without-openapi</id>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>default-compile</id>
+                                    <configuration>
+                                        <compileSourceRoots>
+                                            <root>${project.build.sourceDirectory}</root>
+                                            <root>${maven.multiModuleProjectDirectory}/.mvn/without-openapi</root>
+                                        </compileSourceRoots>
+                                        <compilerArgs combine.children="append">
+                                            <arg>-Amicronaut.openapi.enabled=false</arg>
+                                        </compilerArgs>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+        <profile>
+            <!-- What ./warren test runs. -->
             <id>quick</id>
             <properties>
                 <excludedGroups>slow</excludedGroups>
-                <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.flags>
+                <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1</test.flags>
                 <test.threads>8</test.threads>
             </properties>
         </profile>

@@ -154,4 +154,36 @@
             </resource>
         </resources>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- ./warren up waits for this file, and then runs EarlyStart during the rest of the build. -->
+            <id>early-start</id>
+            <activation>
+                <property>
+                    <name>warren.classpath-file</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>classpath</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <includeScope>runtime</includeScope>
+                                    <outputFile>${warren.classpath-file}</outputFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

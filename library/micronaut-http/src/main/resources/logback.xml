@@ -1,6 +1,6 @@
 <configuration>
-    <!-- EDGE_LOG_FORMAT: text or json. -->
-    <include resource="dev/warren/edge/logging/${EDGE_LOG_FORMAT:-text}.xml" />
+    <!-- EDGE_LOG_FORMAT: text or json. ./warren up selects file.xml instead. -->
+    <include resource="dev/warren/edge/logging/${local.log.appender:-${EDGE_LOG_FORMAT:-text}}.xml" />
 
     <turboFilter class="dev.warren.edge.logging.SensitiveLoggers" />
 

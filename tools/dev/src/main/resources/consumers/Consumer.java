@@ -1,4 +1,4 @@
-// Requires amqp-client and jackson-databind. In Warren's folder, run: java -cp 'tools/proof/target/lib/*' Consumer.java
+// Requires amqp-client and jackson-databind. In Warren's folder, run: java -cp 'tools/dev/target/lib/*' Consumer.java
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.ConnectionFactory;

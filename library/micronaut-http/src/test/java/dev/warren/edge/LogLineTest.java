@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +77,20 @@ class LogLineTest {
 
         assertThat(line.get("message").asText()).isEqualTo("failed\nbadly");
         assertThat(line.get("stack_trace").asText()).contains("java.io.IOException: gone", "LogLineTest");
+    }
+
+    @Test
+    void a_file_has_the_same_lines_as_the_console() throws IOException {
+        assertThat(patterns("file")).hasSize(2).isEqualTo(patterns("text"));
+    }
+
+    private static List<String> patterns(String appender) throws IOException {
+        try (var file = LogLineTest.class.getResourceAsStream("logging/" + appender + ".xml")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.contains("%replace"))
+                    .toList();
+        }
     }
 
     private static String text(String message, Map<String, String> mdc) throws Exception {

@@ -31,8 +31,8 @@ public record BuiltJar(Path project, Path copies, String module) {
      */
     public Path copied() {
         Path built = built();
-        Path copy = copies.resolve(name());
-        Path jar = copy.resolve(name() + ".jar");
+        Path jar = copy();
+        Path copy = jar.resolveSibling("");
         try {
             Files.createDirectories(copy.resolve("lib"));
             copyIfChanged(built, jar);
@@ -41,6 +41,11 @@ public record BuiltJar(Path project, Path copies, String module) {
         } catch (IOException e) {
             throw new UncheckedIOException(built + " could not be copied to " + copy, e);
         }
+    }
+
+    /** Where {@link #copied} puts the jar. */
+    public Path copy() {
+        return copies.resolve(name()).resolve(name() + ".jar");
     }
 
     /**
@@ -60,7 +65,8 @@ public record BuiltJar(Path project, Path copies, String module) {
         return jars[0].toPath();
     }
 
-    Path target() {
+    /** The module's build folder. */
+    public Path target() {
         return project.resolve(module).resolve("target");
     }
 

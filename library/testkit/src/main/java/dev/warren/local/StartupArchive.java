@@ -25,8 +25,13 @@ public final class StartupArchive {
      *     once would write into each other's
      */
     public static List<String> flags(BuiltJar program, boolean isFirst) {
+        return flags(program, program.name(), isFirst);
+    }
+
+    /** The same for one of several programs in a jar, each of which has an archive under its own name. */
+    public static List<String> flags(BuiltJar program, String name, boolean isFirst) {
         Path target = program.target();
-        Path archive = target.resolve(program.name() + ".jsa");
+        Path archive = target.resolve(name + ".jsa");
         if (isFirst && Files.exists(archive)) {
             deleteIfOlder(archive, target);
         }

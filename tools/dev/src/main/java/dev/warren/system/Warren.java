@@ -79,6 +79,12 @@ public final class Warren {
         var warren = new CommandLine(new Warren());
         // The module proof depends on this one, so it registers its commands as services.
         ServiceLoader.load(WritingCommand.class).forEach(warren::addSubcommand);
+        if (!warren.getSubcommands().containsKey("bench")) {
+            warren.getCommandSpec()
+                    .usageMessage()
+                    .footer("%nThe commands bench, chaos, contest, crash-matrix and simulate are built on first"
+                            + " use. To see their options, run ./warren help COMMAND.");
+        }
         warren.addSubcommand(new SiteCommand());
         warren.addSubcommand(new TestCommand()).addSubcommand(new Help());
         withHelp(warren);

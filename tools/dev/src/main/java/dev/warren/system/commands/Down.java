@@ -8,6 +8,7 @@ import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
+import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StateFile;
 import dev.warren.system.launcher.Steps;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -100,7 +102,11 @@ public final class Down implements Callable<Integer> {
             System.out.println("Warren is not running.");
             return;
         }
+        // --forget keeps the caches, because they belong to the build.
+        List<Service> recorded = parts.services().recording(state);
         stopServices(state);
+        // The broker mostly waits while it stops.
+        var caches = CompletableFuture.supplyAsync(() -> createCaches(recorded), Thread::startVirtualThread);
         parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
         if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
             stop("mail sink", () -> parts.mail().stop(state.mail()));
@@ -114,7 +120,22 @@ public final class Down implements Callable<Integer> {
             System.out.println("  The broker was left running, because ./warren up did not start it.");
         }
         file.delete();
+        if (!recorded.isEmpty()) {
+            steps.step("AOT caches", caches::join);
+        }
         System.out.println("Warren is down.");
+    }
+
+    /** A failure is only reported, because a service also starts without its cache. */
+    private String createCaches(List<Service> recorded) {
+        try {
+            long created = recorded.parallelStream()
+                    .filter(parts.services()::createCache)
+                    .count();
+            return created + " created, once per build, for faster starts";
+        } catch (LocalException e) {
+            return e.getMessage();
+        }
     }
 
     private void stopServices(State state) {

@@ -2,6 +2,7 @@ package dev.warren.system.commands;
 
 import dev.warren.local.LocalException;
 import dev.warren.system.launcher.Instance;
+import dev.warren.system.launcher.RotatingLog;
 import dev.warren.system.launcher.Service;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -68,6 +69,8 @@ final class Logs implements AutoCloseable {
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
+                    .map(name -> name.replaceFirst("\\.\\d+$", ""))
+                    .distinct()
                     .filter(name -> name.endsWith(SUFFIX))
                     .map(name -> name.substring(0, name.length() - SUFFIX.length()))
                     .filter(label -> Instance.of(label, services).isPresent())
@@ -96,7 +99,7 @@ final class Logs implements AutoCloseable {
         files.forEach(LogFile::close);
     }
 
-    /** The log of one instance, read line by line while it grows. For one thread. */
+    /** The log of one instance, read line by line while it grows and is rotated. For one thread. */
     private static final class LogFile implements AutoCloseable {
 
         private final Path path;
@@ -111,7 +114,7 @@ final class Logs implements AutoCloseable {
             this.path = path;
             this.instance = instance;
             try {
-                this.bytes = new BufferedInputStream(Files.newInputStream(path));
+                this.bytes = new BufferedInputStream(RotatingLog.fromStart(path));
             } catch (IOException e) {
                 throw unreadable(e);
             }

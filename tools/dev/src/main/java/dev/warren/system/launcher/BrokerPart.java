@@ -1,5 +1,6 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.EarlyStart;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.RabbitAdmin;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds or starts a broker: the one that was named, one that is there, a container, the installed RabbitMQ. */
 public final class BrokerPart {
-    static final String VHOST = "warren";
+    static final String VHOST = EarlyStart.VHOST;
     public static final String ADMIN_SECRET = "broker-admin";
 
     private final Home home;
@@ -99,11 +100,12 @@ public final class BrokerPart {
      * Returns once the broker answers. Whatever it starts, it starts through the undo.
      *
      * @param known where services that still run look for it; null when none does
+     * @param booting receives the address of a single local node just before that node is started
      */
-    TakenBroker ensure(@Nullable Broker known, Undo undo, Consumer<String> progress) {
+    TakenBroker ensure(@Nullable Broker known, Undo undo, Consumer<String> progress, Consumer<Broker> booting) {
         return foreign.isNamed()
                 ? new TakenBroker(foreign.named(), List.of())
-                : search.ensure(cluster(), known, undo, progress);
+                : search.ensure(cluster(), known, undo, progress, booting);
     }
 
     /** Makes users, rights and topology for every service. */

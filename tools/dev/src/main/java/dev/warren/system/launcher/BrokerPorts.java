@@ -1,12 +1,13 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.EarlyStart;
 import dev.warren.local.Ports;
 import dev.warren.system.launcher.State.Broker;
 import java.net.URI;
 
 /** Where a broker of ours listens on this machine. */
 record BrokerPorts(int amqp, int management) {
-    static final BrokerPorts USUAL = new BrokerPorts(5672, 15672);
+    static final BrokerPorts USUAL = new BrokerPorts(EarlyStart.AMQP_PORT, EarlyStart.MANAGEMENT_PORT);
 
     /** The usual ones; another one in place of each that somebody holds. */
     static BrokerPorts free() {

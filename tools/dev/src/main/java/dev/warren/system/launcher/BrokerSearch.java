@@ -1,6 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.Certificates;
+import dev.warren.local.EarlyStart;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.PrivateFile;
@@ -26,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container) {
     private static final List<String> RUNS = List.of("it is already running");
 
-    /** @param known where services that still run look for it; null when none does */
-    TakenBroker ensure(Optional<RabbitCluster> cluster, @Nullable Broker known, Undo undo, Consumer<String> progress) {
+    /** See {@link BrokerPart#ensure}. */
+    TakenBroker ensure(
+            Optional<RabbitCluster> cluster,
+            @Nullable Broker known,
+            Undo undo,
+            Consumer<String> progress,
+            Consumer<Broker> booting) {
         if (cluster.isPresent()) {
             return ensure(cluster.get(), known, undo, progress);
         }
@@ -50,10 +56,11 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         var choice = BrokerChoice.of(found.isPresent(), nodeWasLast, tls, () -> container.hindrance(progress));
         return choice.kind() == BrokerKind.FOUND
                 ? new TakenBroker(found.orElseThrow(), List.of(choice.why()))
-                : start(choice, ports(known), undo, progress);
+                : start(choice, ports(known), undo, progress, booting);
     }
 
-    private TakenBroker start(BrokerChoice choice, BrokerPorts ports, Undo undo, Consumer<String> progress) {
+    private TakenBroker start(
+            BrokerChoice choice, BrokerPorts ports, Undo undo, Consumer<String> progress, Consumer<Broker> booting) {
         List<String> elsewhere = whyNotOnTheUsual(ports);
         String why = choice.why();
         if (choice.kind() == BrokerKind.CONTAINER) {
@@ -65,6 +72,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         }
         RabbitInstallation installation = RabbitInstallation.findOrInstall(progress);
         RabbitNode node = RabbitNode.in(home.broker(), BrokerPart.VHOST);
+        booting.accept(planned(node, ports));
         undo.starting(() -> node.start(installation, ports.amqp(), ports.management()), RabbitNode::stop);
         PrivateFile.write(nodeWasLast(), "");
         return new TakenBroker(of(node), append(why, elsewhere));
@@ -89,7 +97,7 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
 
     /** There while our last broker was a private node. Each of ours holds what was under way when it was stopped, so the last one goes on. */
     private Path nodeWasLast() {
-        return home.broker().resolve("was-last");
+        return EarlyStart.nodeWasLast(home.broker());
     }
 
     private String password() {
@@ -130,6 +138,19 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
                 BrokerPart.VHOST,
                 ports.managementUrl(),
                 ContainerBroker.USER,
+                null,
+                List.of());
+    }
+
+    private Broker planned(RabbitNode node, BrokerPorts ports) {
+        String scheme = Certificates.of(home.broker()).isPresent() ? "https" : "http";
+        return new Broker(
+                BrokerKind.NODE,
+                "127.0.0.1",
+                ports.amqp(),
+                BrokerPart.VHOST,
+                scheme + "://127.0.0.1:" + ports.management(),
+                node.admin().user(),
                 null,
                 List.of());
     }

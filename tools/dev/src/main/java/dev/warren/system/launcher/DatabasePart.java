@@ -1,6 +1,7 @@
 package dev.warren.system.launcher;
 
 import dev.warren.local.DatabaseRole;
+import dev.warren.local.EarlyStart;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.Ports;
 import dev.warren.system.launcher.State.Database;
@@ -18,7 +19,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** One database for each service: named by WARREN_JDBC_URL_…, otherwise in a PostgreSQL of our own. */
 public final class DatabasePart {
-    private static final int PORT = 54329;
+    private static final int PORT = EarlyStart.DATABASE_PORT;
 
     private final Home home;
     private final LocalPostgres postgres;
@@ -45,6 +46,7 @@ public final class DatabasePart {
                 .toList();
         if (!ownDatabases.isEmpty() && !postgres.isRunning()) {
             int port = port(before);
+            RotatingLog.rotateIfFull(postgres.log());
             undo.starting(() -> postgres.start(port), LocalPostgres::stop);
         }
         ownDatabases.forEach(

@@ -5,8 +5,6 @@ import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +32,7 @@ final class Detached {
         command.add(Files.isExecutable(Path.of("/usr/bin/setsid")) ? "setsid" : "nohup");
         command.addAll(program);
         PrivateFile.createFolders(log.resolveSibling(""));
+        RotatingLog.rotateIfFull(log);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectInput(new File("/dev/null"))
@@ -58,7 +57,7 @@ final class Detached {
     /** The last lines of a log, indented, for an error message; of a service that refused its settings only what it said of them. */
     static String logTail(Path log) {
         try {
-            List<String> lines = Files.exists(log) ? end(log) : List.of();
+            List<String> lines = end(log);
             List<String> refused = RefusedSettings.in(lines);
             List<String> last =
                     refused.isEmpty() ? lines.subList(Math.max(0, lines.size() - 15), lines.size()) : refused;
@@ -68,16 +67,13 @@ final class Detached {
         }
     }
 
-    /** The last whole lines: a log holds all that was said since its service was started first. */
+    /** The last whole lines. */
     private static List<String> end(Path log) throws IOException {
-        try (var file = FileChannel.open(log)) {
-            long start = Math.max(0, file.size() - LOG_TAIL_BYTES);
-            file.position(start);
-            List<String> lines = new String(
-                            Channels.newInputStream(file).readNBytes(LOG_TAIL_BYTES), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            return start == 0 || lines.size() < 2 ? lines : lines.subList(1, lines.size());
+        try (var tail = RotatingLog.fromEnd(log, LOG_TAIL_BYTES)) {
+            byte[] bytes = tail.readNBytes(LOG_TAIL_BYTES);
+            List<String> lines =
+                    new String(bytes, StandardCharsets.UTF_8).lines().toList();
+            return bytes.length < LOG_TAIL_BYTES || lines.size() < 2 ? lines : lines.subList(1, lines.size());
         }
     }
 

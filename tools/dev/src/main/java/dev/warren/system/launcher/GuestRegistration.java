@@ -5,37 +5,41 @@ import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds out whether the registry accepts a custom service that registers over HTTP. Such a service reports that it is
  * ready either way, and one that only consumes events never registers, so only the registry's log shows a refusal.
  */
-final class GuestRegistration {
+final class GuestRegistration implements AutoCloseable {
 
     /** One renewal at the default interval, in case the first attempt came before the registry was up. */
     static final Duration GRACE = Duration.ofSeconds(6);
 
     private static final Pattern REFUSAL = Pattern.compile("REGISTRATION_REFUSED: (\\S+) was refused with (\\d+ \\w+)");
 
-    private final Map<Path, Long> logSizes;
+    /** Each log with the text that was read from it. */
+    private final Map<RotatingLog, StringBuilder> logs = new LinkedHashMap<>();
+
     private final Duration grace;
 
     /** @param registryLogs what they contain already is about earlier starts */
     GuestRegistration(List<Path> registryLogs, Duration grace) {
-        this.logSizes = registryLogs.stream()
-                .collect(Collectors.toMap(log -> log, log -> log.toFile().length()));
+        for (Path log : registryLogs) {
+            try {
+                logs.put(RotatingLog.fromEnd(log, 0), new StringBuilder());
+            } catch (IOException e) {
+                throw new UncheckedIOException(log + " cannot be read", e);
+            }
+        }
         this.grace = grace;
     }
 
@@ -62,22 +66,30 @@ final class GuestRegistration {
     }
 
     private Optional<String> refusal(Participant guest) {
-        return logSizes.entrySet().stream()
-                .flatMap(log ->
-                        REFUSAL.matcher(textAfter(log.getKey(), log.getValue())).results())
+        logs.forEach((log, text) -> text.append(readNew(log)));
+        return logs.values().stream()
+                .flatMap(text -> REFUSAL.matcher(text).results())
                 .filter(line -> List.of(guest.name(), guest.noun()).contains(line.group(1)))
                 .map(line -> line.group(2))
                 .reduce((earlier, later) -> later);
     }
 
-    private static String textAfter(Path log, long position) {
-        if (!Files.exists(log)) {
-            return "";
-        }
-        try (var file = FileChannel.open(log)) {
-            return new String(Channels.newInputStream(file.position(position)).readAllBytes(), StandardCharsets.UTF_8);
+    private static String readNew(RotatingLog log) {
+        try {
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException(log + " cannot be read", e);
+            throw new UncheckedIOException("The log of the registry cannot be read", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            for (RotatingLog log : logs.keySet()) {
+                log.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The log of the registry cannot be closed", e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren.system.launcher;
 
+import dev.warren.local.BuiltJar;
 import dev.warren.local.Certificates;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.Secrets;
@@ -54,8 +55,11 @@ public record Home(Path project) {
     /** The secret of that name, in a file that only its owner may read; it is generated at its first use. */
     public String secret(String name) {
         Path file = secrets().resolve(name);
-        if (!Files.exists(file)) {
-            keepSecret(name, Secrets.newPassword());
+        // The services and the broker's definitions ask for the same secret from different threads.
+        synchronized (Home.class) {
+            if (!Files.exists(file)) {
+                keepSecret(name, Secrets.newPassword());
+            }
         }
         try {
             return Files.readString(file);
@@ -77,6 +81,11 @@ public record Home(Path project) {
     /** Copies of the built jars that run, so that a build may replace the originals at any time. */
     Path running() {
         return local().resolve("running");
+    }
+
+    /** The jar of these commands, which also holds the mail sink and the fake Stripe server. */
+    BuiltJar tools() {
+        return new BuiltJar(project, running(), "tools/dev");
     }
 
     public Path log(String part) {

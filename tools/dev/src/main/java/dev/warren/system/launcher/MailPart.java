@@ -8,6 +8,7 @@ import dev.warren.local.LocalException;
 import dev.warren.local.MailSink;
 import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
+import dev.warren.local.StartupArchive;
 import dev.warren.system.launcher.State.Mail;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,9 +35,10 @@ public record MailPart(Home home) {
 
     /** Starts it on the usual ports, over TLS or not. */
     Mail start(boolean tls) {
-        Path jar = new BuiltJar(home.project(), home.running(), "tools/proof").copied();
+        BuiltJar tools = home.tools();
         RunningProcess process = start(
-                jar.toString(),
+                StartupArchive.flags(tools, "mail-sink", true),
+                tools.copied().toString(),
                 SMTP_PORT,
                 HTTP_PORT,
                 tls ? Optional.of(home.certificates()) : Optional.empty(),
@@ -51,7 +53,13 @@ public record MailPart(Home home) {
      */
     public static RunningProcess start(
             String classPath, int smtpPort, int httpPort, Optional<Certificates> tls, Path log) {
-        var arguments = new ArrayList<>(List.of(
+        return start(List.of(), classPath, smtpPort, httpPort, tls, log);
+    }
+
+    private static RunningProcess start(
+            List<String> flags, String classPath, int smtpPort, int httpPort, Optional<Certificates> tls, Path log) {
+        var arguments = new ArrayList<>(flags);
+        arguments.addAll(List.of(
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
                 "-XX:+ExitOnOutOfMemoryError",

@@ -33,6 +33,10 @@ public final class ServicePart {
     private static final Duration LASTING = Duration.ofSeconds(10);
 
     private static final Duration STOP = Duration.ofSeconds(25);
+
+    /** A recording takes about eight seconds of CPU time, and all services write theirs at once. */
+    private static final Duration WRITE_RECORDING = Duration.ofSeconds(60);
+
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /**
@@ -78,11 +82,20 @@ public final class ServicePart {
             return shell(command);
         }
         BuiltJar program = service.program(home);
-        var flags = new ArrayList<>(List.of("-XX:ErrorFile=" + home.log(instance.label()) + ".crash"));
+        Path jar = program.copied();
+        Path log = home.log(instance.label());
+        var flags = new ArrayList<>(jvmFlags());
+        flags.addAll(
+                AotCache.isAvailable()
+                        ? AotCache.of(program).flags(instance.isFirst())
+                        : StartupArchive.flags(program, instance.isFirst()));
+        flags.addAll(RotatingLog.flags(log));
+        flags.add("-XX:ErrorFile=" + log + ".crash");
         if (state.tls()) {
             flags.add("@" + home.certificates().jvmOptions());
         }
-        return Jvm.command(arguments(program, program.copied(), instance.isFirst(), flags));
+        flags.addAll(List.of("-jar", jar.toString()));
+        return Jvm.command(flags);
     }
 
     /** A service's own command, in which {@code java} is ours: the machine's may be too old. */
@@ -92,11 +105,19 @@ public final class ServicePart {
     }
 
     /**
-     * What a service's JVM is told, whoever starts it.
+     * The arguments of a service's JVM in a test system, which uses a CDS archive on every JDK.
      *
      * @param jar the copy of the program that runs
      */
     public static List<String> arguments(BuiltJar program, Path jar, boolean isFirst, List<String> more) {
+        var arguments = new ArrayList<>(jvmFlags());
+        arguments.addAll(StartupArchive.flags(program, isFirst));
+        arguments.addAll(more);
+        arguments.addAll(List.of("-jar", jar.toString()));
+        return arguments;
+    }
+
+    private static List<String> jvmFlags() {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
         arguments.addAll(COMPILING_LESS);
@@ -108,9 +129,6 @@ public final class ServicePart {
                 arguments.add("-XX:TrimNativeHeapInterval=30000");
             }
         }
-        arguments.addAll(StartupArchive.flags(program, isFirst));
-        arguments.addAll(more);
-        arguments.addAll(List.of("-jar", jar.toString()));
         return arguments;
     }
 
@@ -271,6 +289,30 @@ public final class ServicePart {
 
     /** Blocks until the process is gone; whether it ended by itself. */
     public boolean stop(ServiceRun run) {
-        return run.process().stop(STOP);
+        return run.process().stop(AotCache.isRecording(run.process()) ? STOP.plus(WRITE_RECORDING) : STOP);
+    }
+
+    /** Returns the services whose running first instance records its run for an AOT cache. */
+    public List<Service> recording(State state) {
+        return state.instances().stream()
+                .filter(instance -> state.runs(instance)
+                        && AotCache.isRecording(state.run(instance).process()))
+                .map(Instance::service)
+                .toList();
+    }
+
+    /**
+     * Creates the AOT cache of a service that was {@link #recording} and has stopped.
+     *
+     * @return false if there is no recording of the current jars
+     * @throws LocalException {@code CACHE_NOT_CREATED}
+     */
+    public boolean createCache(Service service) {
+        AotCache cache = AotCache.of(service.program(home));
+        if (!cache.hasRecording()) {
+            return false;
+        }
+        cache.create(jvmFlags());
+        return true;
     }
 }

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** One run of {@code up}: starts the parts that do not run, in the order in which they need each other. */
+/** One run of {@code up}: starts the parts that are not running, concurrently where possible, and reports them in order. */
 public final class Startup {
     private final Parts parts;
     private final StateFile file;
@@ -16,7 +18,11 @@ public final class Startup {
     private final Undo undo;
     private final Scale scale;
     private final State before;
-    private State state;
+
+    /** Completes when the services may start. They retry their connections, so a local node may still be booting. */
+    private final CompletableFuture<Boolean> brokerAddress = new CompletableFuture<>();
+
+    private volatile State state;
 
     public Startup(Parts parts, StateFile file, Steps steps, Undo undo, Scale scale, State before) {
         this.parts = parts;
@@ -42,30 +48,70 @@ public final class Startup {
                 .forEach(service -> needed.put(service.port(), service.label()));
         PortHolder.requireFree(needed);
 
-        // Beside the broker, whose start keeps one processor busy.
-        var database = CompletableFuture.supplyAsync(this::ensureDatabase, Thread::startVirtualThread);
-        steps.step("broker", this::broker);
-        steps.step("definitions", () -> definitions(forgetful));
-        steps.step("database", () -> database(database));
-        if (mailIsMissing) {
-            steps.step("mail sink", this::mailSink);
-        }
-        if (parts.stripe().isMissing()) {
-            steps.step(StripePart.NAME, () -> {
-                undo.starting(() -> parts.stripe().start(state), StripePart::stop);
-                return StripePart.URL.toString();
+        boolean stripeIsMissing = parts.stripe().isMissing();
+        try (GuestRegistration registration = parts.services().watchRegistrations(scale)) {
+            var database = inBackground(this::ensureDatabase);
+            var mail = inBackground(() -> {
+                if (mailIsMissing) {
+                    startMailSink();
+                }
+                // It runs from the same copy of a jar as the mail sink.
+                if (stripeIsMissing) {
+                    undo.starting(() -> parts.stripe().start(state), StripePart::stop);
+                }
             });
+            var services = CompletableFuture.allOf(database, mail, brokerAddress)
+                    .thenRunAsync(
+                            () -> missing.stream()
+                                    .filter(it -> !it.service().isGuest())
+                                    .forEach(this::start),
+                            Thread::startVirtualThread);
+
+            steps.step("broker", this::broker);
+            steps.step("definitions", () -> definitions(forgetful));
+            brokerAddress.complete(true);
+            steps.step("database", () -> after(database, this::databaseAddress));
+            if (mailIsMissing) {
+                steps.step("mail sink", () -> after(mail, () -> state.mail().url()));
+            }
+            if (stripeIsMissing) {
+                steps.step(StripePart.NAME, () -> after(mail, StripePart.URL::toString));
+            }
+            join(services);
+            // A custom service may not retry its connection to the broker.
+            missing.stream().filter(it -> it.service().isGuest()).forEach(this::start);
+            scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
         }
-        GuestRegistration registration = parts.services().watchRegistrations(scale);
-        missing.forEach(this::start);
-        scale.instances().forEach(instance -> steps.step(instance.label(), () -> ready(instance, registration)));
         steps.step("registry", this::acquainted);
         return state;
     }
 
+    private static CompletableFuture<Void> inBackground(Runnable work) {
+        return CompletableFuture.runAsync(work, Thread::startVirtualThread);
+    }
+
+    private static String after(CompletableFuture<Void> work, Supplier<String> outcome) {
+        join(work);
+        return outcome.get();
+    }
+
+    private static void join(CompletableFuture<Void> work) {
+        try {
+            work.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failed ? failed : e;
+        }
+    }
+
     private String broker() {
-        TakenBroker taken = parts.broker().ensure(known().startedBroker(), undo, steps::note);
-        reached(state.with(taken.broker()));
+        TakenBroker taken = parts.broker().ensure(known().startedBroker(), undo, steps::note, booting -> {
+            reached(it -> it.with(booting));
+            brokerAddress.complete(true);
+        });
+        reached(it -> it.with(taken.broker()));
+        if (taken.broker().isOurs()) {
+            brokerAddress.complete(true);
+        }
         if (state.tls() && !taken.broker().isOurs()) {
             throw new LocalException(
                     "BROKER_NOT_OURS",
@@ -95,32 +141,28 @@ public final class Startup {
         return imported;
     }
 
-    private State.Database ensureDatabase() {
+    private void ensureDatabase() {
         var owners = before.all().stream()
                 .filter(service -> service.described().hasDatabase())
                 .toList();
-        return parts.database().ensure(owners, known().startedDatabase(), undo);
+        State.Database database = parts.database().ensure(owners, known().startedDatabase(), undo);
+        reached(it -> it.with(database));
     }
 
-    private String database(CompletableFuture<State.Database> starting) {
-        try {
-            reached(state.with(starting.join()));
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException failed ? failed : e;
-        }
+    private String databaseAddress() {
         return state.database().process() == null
                 ? "configured by the WARREN_JDBC_URL_… variables"
                 : "PostgreSQL, " + state.database().urls().get(Service.ORDER.label()) + " (one database per service)";
     }
 
-    private String mailSink() {
-        reached(state.with(undo.starting(() -> parts.mail().start(state.tls()), parts.mail()::stop)));
-        return state.mail().url();
+    private void startMailSink() {
+        State.Mail mail = undo.starting(() -> parts.mail().start(state.tls()), parts.mail()::stop);
+        reached(it -> it.with(mail));
     }
 
     private void start(Instance instance) {
-        reached(state.with(
-                instance, undo.starting(() -> parts.services().start(instance, state), parts.services()::stop)));
+        State.ServiceRun run = undo.starting(() -> parts.services().start(instance, state), parts.services()::stop);
+        reached(it -> it.with(instance, run));
     }
 
     private String ready(Instance instance, GuestRegistration registration) {
@@ -136,8 +178,9 @@ public final class Startup {
         return "the gateways know each other";
     }
 
-    private void reached(State next) {
-        state = next;
-        file.write(next);
+    /** Goes through the undo, so that no thread writes the file after the undo has restored it. */
+    private synchronized void reached(UnaryOperator<State> change) {
+        state = change.apply(state);
+        undo.unlessOver(() -> file.write(state));
     }
 }

@@ -67,7 +67,7 @@ public record State(
     }
 
     /**
-     * @param process of a private node, otherwise null
+     * @param process of a private node that has booted, otherwise null
      * @param peers the other nodes of a cluster of ours
      */
     public record Broker(

@@ -2,7 +2,6 @@ package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.Await;
-import dev.warren.local.BuiltJar;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
@@ -65,9 +64,7 @@ public record StripePart(Home home) {
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
                 "-cp",
-                new BuiltJar(home.project(), home.running(), "tools/proof")
-                        .copied()
-                        .toString(),
+                home.tools().copied().toString(),
                 StripeStandIn.class.getName(),
                 Integer.toString(URL.getPort()),
                 state.url(Service.ORDER.port()) + "/webhooks/stripe",

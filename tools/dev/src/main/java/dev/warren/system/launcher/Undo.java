@@ -50,6 +50,18 @@ public final class Undo {
         }
     }
 
+    /** Runs the action unless the undo has begun. An undo waits for it. */
+    void unlessOver(Runnable action) {
+        turns.readLock().lock();
+        try {
+            if (!over) {
+                action.run();
+            }
+        } finally {
+            turns.readLock().unlock();
+        }
+    }
+
     /** What was started stays. */
     public synchronized void keepAll() {
         over = true;

@@ -81,6 +81,29 @@ class LogsTest {
     }
 
     @Test
+    void rotated_files_come_first_and_a_follower_misses_no_line_of_a_rotation() throws IOException {
+        Files.writeString(folder.resolve("user-service.log.1"), "2026-11-21T00:00:00.100 one\n");
+        Path file = log("user-service", "2026-11-21T00:00:00.200 two\n");
+        try (var logs = Logs.in(folder, Service.ALL, null)) {
+            assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.100 one");
+            assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.200 two");
+            assertThat(logs.hasNext()).isFalse();
+
+            Files.writeString(file, "2026-11-21T00:00:00.300 three\n", StandardOpenOption.APPEND);
+            Files.move(folder.resolve("user-service.log.1"), folder.resolve("user-service.log.2"));
+            Files.move(file, folder.resolve("user-service.log.1"));
+            assertThat(texts("user-service", null))
+                    .as("before the new file exists")
+                    .hasSize(3);
+            log("user-service", "2026-11-21T00:00:00.400 four\n");
+
+            assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.300 three");
+            assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.400 four");
+            assertThat(logs.hasNext()).isFalse();
+        }
+    }
+
+    @Test
     void what_a_process_says_before_its_log_begins_comes_first() {
         log("order-service", "WARNING: a JVM has something to say\n2026-11-21T00:00:00.200 INFO  b\n");
         log("user-service", "2026-11-21T00:00:00.100 INFO  a\n");

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,20 @@ class GuestRegistrationTest {
 
         assertThatThrownBy(() -> await(false))
                 .hasMessageContainingAll("REGISTRATION_REFUSED", "depot-service", "401 TOKEN_MISSING");
+    }
+
+    @AfterEach
+    void close() {
+        registration.close();
+    }
+
+    @Test
+    void a_refusal_is_found_after_the_log_was_rotated() throws IOException {
+        refuse("depot", "403 NOT_YOURSELF");
+        Files.move(logs.resolve("registry"), logs.resolve("registry.1"));
+        refuse("another", "401 TOKEN_MISSING");
+
+        assertThatThrownBy(() -> await(false)).hasMessageContaining("403 NOT_YOURSELF");
     }
 
     @Test

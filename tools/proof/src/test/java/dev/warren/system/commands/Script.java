@@ -1,11 +1,16 @@
 package dev.warren.system.commands;
 
+import dev.warren.local.BuiltJar;
 import dev.warren.local.Jvm;
+import dev.warren.local.StartupArchive;
 import java.nio.file.Path;
 import java.util.List;
 
 /** What the script {@code warren} starts. */
 final class Script {
+
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final BuiltJar TOOLS = new BuiltJar(ROOT, ROOT, "tools/dev");
 
     private Script() {}
 
@@ -14,9 +19,10 @@ final class Script {
         List<String> command = Jvm.brief(
                 "-Xmx128m",
                 "-Dwarren.home=" + project,
-                "-Dlogback.configurationFile=launcher-logback.xml",
-                "-jar",
-                Path.of("target/proof.jar").toAbsolutePath().toString());
+                "-Dwarren.no-aot-cache=true",
+                "-Dlogback.configurationFile=launcher-logback.xml");
+        command.addAll(StartupArchive.flags(TOOLS, "tests", true));
+        command.addAll(List.of("-jar", TOOLS.built().toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("WARREN_"));

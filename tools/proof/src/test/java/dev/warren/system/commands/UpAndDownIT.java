@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.local.Command;
+import dev.warren.local.EarlyStart;
+import dev.warren.local.Jvm;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitInstallation;
+import dev.warren.local.RabbitNode;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.TestDatabase;
+import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
@@ -92,10 +97,20 @@ class UpAndDownIT {
 
     @Test
     void comes_up_heals_and_goes_down_as_often_as_asked() throws Exception {
+        earlyStart("start");
+        long startedEarly = RabbitNode.attach(project.resolve(".warren/broker"))
+                .orElseThrow()
+                .process()
+                .orElseThrow()
+                .pid();
+        assertThat(new DatabasePart(new Home(project), Map.of()).isOursRunning())
+                .isTrue();
         assertThat(warren(Map.of(), "up"))
                 .satisfies(UpAndDownIT::succeeded)
                 .satisfies(says("Warren is up."))
                 .satisfies(says("The live page: http://127.0.0.1:8080/\nNext: ./warren demo"));
+        earlyStart("undo");
+        assertThat(Running.in(new Home(project)).pids()).containsEntry("broker", startedEarly);
         JsonNode status = status();
         RabbitAdmin broker = admin(status.path("broker").path("management"));
         String rights = "permissions/warren/order-service";
@@ -209,6 +224,19 @@ class UpAndDownIT {
         }
         assertThat(PORTS).allMatch(Ports::isFree);
         assertThat(project.resolve(".warren/state.json")).doesNotExist();
+    }
+
+    /** What the script runs during and after a build. */
+    private void earlyStart(String action) {
+        List<String> command = Jvm.brief(
+                "-cp",
+                "../dev/target/dev.jar",
+                EarlyStart.class.getName(),
+                action,
+                project.resolve(".warren").toString());
+        command.addAll(0, List.of("env", "-u", "WARREN_AMQP_URI"));
+        var outcome = new Command(command, Map.of("DOCKER_HOST", "unix://" + project.resolve("docker.sock"))).run();
+        assertThat(outcome.succeeded()).as(outcome.tail()).isTrue();
     }
 
     private record Run(int exitCode, String output) {}

@@ -1,0 +1,120 @@
+package dev.warren.local;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Starts the broker and the database of {@code ./warren up} while Maven is still building the services, which {@code up}
+ * then finds running. It is in the test kit because that module is built first. A server starts only if {@code up} is
+ * certain to start the same one; in every other case, and after a failure, {@code up} decides and reports.
+ */
+@API(status = INTERNAL)
+public final class EarlyStart {
+    public static final String VHOST = "warren";
+    public static final int AMQP_PORT = 5672;
+    public static final int MANAGEMENT_PORT = 15672;
+    public static final int DATABASE_PORT = 54329;
+
+    private final Path local;
+    private final Path broker;
+    private final Path postgres;
+    private final Map<String, String> environment;
+
+    /** @param local the folder {@code .warren} */
+    EarlyStart(Path local, Map<String, String> environment) {
+        this.local = local;
+        this.broker = local.resolve("broker");
+        this.postgres = local.resolve("postgres");
+        this.environment = environment;
+    }
+
+    /** Takes {@code start} or {@code undo}, and the folder {@code .warren}. */
+    public static void main(String[] arguments) throws IOException {
+        Path local = Path.of(arguments[1]);
+        var early = new EarlyStart(local, System.getenv());
+        try (var lock = FileChannel.open(local.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                System.out.println("Skipped, because another ./warren up or down is running");
+                return;
+            }
+            switch (arguments[0]) {
+                case "start" -> early.start();
+                case "undo" -> early.undo();
+                default -> throw new IllegalArgumentException("Expected start or undo but was " + arguments[0]);
+            }
+        }
+    }
+
+    /** The file that exists while the last broker was a local node, which holds the messages of that run. */
+    public static Path nodeWasLast(Path brokerFolder) {
+        return brokerFolder.resolve("was-last");
+    }
+
+    void start() {
+        Folders.delete(marker());
+        if (hasSystem() || RabbitNode.attach(broker).isPresent() || database().isRunning()) {
+            return;
+        }
+        PrivateFile.write(marker(), "");
+        Together.run(Stream.of(this::startBroker, this::startDatabase));
+    }
+
+    /** Stops what {@link #start} started, unless {@code up} has succeeded with it. */
+    void undo() {
+        if (Files.exists(marker()) && !hasSystem()) {
+            Together.run(Stream.of(() -> RabbitNode.attach(broker).ifPresent(RabbitNode::stop), database()::stop));
+        }
+    }
+
+    private void startBroker() {
+        if (needsLocalNode() && Ports.isFree(AMQP_PORT) && Ports.isFree(MANAGEMENT_PORT)) {
+            RabbitInstallation.find().ifPresent(installation -> {
+                RabbitNode.in(broker, VHOST).start(installation, AMQP_PORT, MANAGEMENT_PORT);
+                PrivateFile.write(nodeWasLast(broker), "");
+            });
+        }
+    }
+
+    private void startDatabase() {
+        if (needsLocalDatabase() && Ports.isFree(DATABASE_PORT)) {
+            database().start(DATABASE_PORT);
+        }
+    }
+
+    boolean needsLocalNode() {
+        return !environment.containsKey("WARREN_AMQP_URI")
+                && !usedTls()
+                && RabbitCluster.find(broker).isEmpty()
+                && (Files.exists(nodeWasLast(broker)) || Docker.hindrance().isPresent());
+    }
+
+    boolean needsLocalDatabase() {
+        return !usedTls() && environment.keySet().stream().noneMatch(name -> name.startsWith("WARREN_JDBC_URL_"));
+    }
+
+    /** {@code up} can remove the certificates of an earlier run only while nothing is running. */
+    private boolean usedTls() {
+        return Certificates.of(broker).isPresent() || Certificates.of(postgres).isPresent();
+    }
+
+    private boolean hasSystem() {
+        return Files.exists(local.resolve("state.json"));
+    }
+
+    /** Exists if nothing was running before the last {@link #start}. */
+    private Path marker() {
+        return local.resolve("running/started-early");
+    }
+
+    private LocalPostgres database() {
+        return LocalPostgres.in(postgres, local.resolve("programs"));
+    }
+}
