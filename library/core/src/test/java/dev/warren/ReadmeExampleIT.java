@@ -33,7 +33,7 @@ class ReadmeExampleIT {
                 .on(OrderPlaced.class, (e, tx) -> Sql.update(tx.connection(), "insert into parcels values (?)", e.id()))
                 .start();
 
-        Sql.transact(dataSource, connection -> {
+        warren.transact(connection -> {
             Sql.update(connection, "insert into orders values (?)", id);
             warren.publish(connection, new OrderPlaced(id));
             return id;

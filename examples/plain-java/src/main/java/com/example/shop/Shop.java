@@ -31,7 +31,7 @@ public final class Shop {
     /** The order and its event are committed together, or neither is. */
     public UUID place(String item) throws SQLException {
         var order = UUID.randomUUID();
-        return Sql.transact(database, transaction -> {
+        return warren.transact(transaction -> {
             Sql.update(transaction, "insert into orders values (?, ?)", order, item);
             warren.publish(transaction, new OrderPlaced(order, item));
             return order;

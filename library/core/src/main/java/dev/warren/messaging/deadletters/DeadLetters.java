@@ -115,7 +115,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Returns the number of parked dead letters without blocking. The count is refreshed about once per second, or
-     * every 30 seconds while the service is idle and the count is zero.
+     * within 30 seconds while the count is zero and this instance stores no dead letter.
      */
     public long parked() {
         return parked;
