@@ -134,7 +134,7 @@ public final class Down implements Callable<Integer> {
                     .count();
             return created + " created, once per build, for faster starts";
         } catch (LocalException e) {
-            return e.getMessage();
+            return String.valueOf(e.getMessage());
         }
     }
 
