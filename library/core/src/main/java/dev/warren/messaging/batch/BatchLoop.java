@@ -64,8 +64,11 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
     /** How often a busy service deletes the outbox rows that the broker has confirmed. */
     private static final Duration DELETION = Duration.ofMillis(250);
 
-    /** Works for a third of the time at most, unless batches are full. */
+    /** On a saturated machine, the loop works for a third of the time at most, unless batches are full. */
     private static final int REST = 2;
+
+    /** Smaller batches show that the service keeps up, so a pause would only add latency. */
+    private static final int SMALLEST_BEFORE_REST = 8;
 
     private static final int TRIES = 5;
 
@@ -242,17 +245,17 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         }
         var rest = rest(
                 batch.size(), batchSize, Duration.between(begun, machine.clock().instant()));
-        if (rest.isPositive()) {
+        if (rest.isPositive() && machine.isSaturated()) {
             machine.happens(stopping, rest);
         }
     }
 
     /**
-     * How long to rest after a batch, so that more comes together for the next: fewer transactions, each with more in it, cost less. Not after
-     * one input alone, as the next would wait for nobody, nor after a full batch, as the next is full already.
+     * How long to pause after a batch if the processors are saturated. Larger batches cost less CPU time per input. After
+     * a full batch, the next one is probably full already.
      */
     static Duration rest(int handled, int most, Duration took) {
-        boolean isWorthIt = handled > 1 && handled < most && took.isPositive();
+        boolean isWorthIt = handled >= SMALLEST_BEFORE_REST && handled < most && took.isPositive();
         var rest = isWorthIt ? took.multipliedBy(REST) : Duration.ZERO;
         return rest.compareTo(TICK) < 0 ? rest : TICK;
     }

@@ -4,7 +4,6 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.BatchLoop.Surroundings;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
@@ -63,13 +62,10 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         Fold<K, S, I, F> fold = null;
         Span span = committing(batch);
         try {
-            Sql.Work<Fold<K, S, I, F>> work = transaction -> {
+            fold = database().run(service.states(), transaction -> {
                 database().outbox().delete(transaction, confirmed);
                 return store(transaction, batch, room, now);
-            };
-            fold = service.states().isPipelined()
-                    ? database().runPipelined(work)
-                    : database().run(work);
+            });
             span.end();
         } finally {
             if (fold == null) {

@@ -2,6 +2,7 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.States;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.JdbcTransactions;
 import dev.warren.messaging.database.Pipeline;
@@ -37,8 +38,11 @@ public record Database(
         return result.getLast();
     }
 
-    /** Like {@link #run}, with a connection on which statements can be {@linkplain Sql#defer deferred}. */
-    <T> T runPipelined(Sql.Work<T> work) throws SQLException {
+    /** Runs work that uses the states. If they allow it, its statements can be {@linkplain Sql#defer deferred}. */
+    <T> T run(States<?, ?, ?> states, Sql.Work<T> work) throws SQLException {
+        if (!states.isPipelined()) {
+            return run(work);
+        }
         return run(transaction -> {
             var pipeline = new Pipeline(transaction);
             T result = work.in(pipeline.connection());

@@ -203,7 +203,7 @@ final class Housekeeping<S, I> {
             moreWaits = false;
             int room = publishing ? Math.min(outgoing.room(), claimedAtOnce) : 0;
             boolean move = due && publishing && !isMovingPaused(now);
-            List<Message> claimed = database.run(transaction -> {
+            List<Message> claimed = database.run(states, transaction -> {
                 movingDeadlines = move;
                 if (move) {
                     moveDeadlines(transaction, now);
@@ -228,9 +228,6 @@ final class Housekeeping<S, I> {
 
     /** @return what is to be published again */
     private List<Message> keep(Connection transaction, Instant now, boolean due, int room) throws SQLException {
-        List<Message> claimed = room == 0
-                ? List.of()
-                : database.outbox().claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         if (due) {
             backlog = database.outbox().backlog(transaction, settings.capacity());
             foundNothing = !stirred.getAndSet(false)
@@ -243,7 +240,9 @@ final class Housekeeping<S, I> {
                     ? states.due(transaction, now, OVERDUE_COUNTED).size()
                     : 0;
         }
-        return claimed;
+        return room == 0
+                ? List.of()
+                : database.outbox().claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
     }
 
     /**

@@ -24,6 +24,6 @@ public class Publishing {
 
     /** It goes well now. */
     public void at(Connection transaction, Instant now) throws SQLException {
-        Sql.update(transaction, "update publishing set last_at = ?", now);
+        Sql.defer(transaction, "update publishing set last_at = ?", now);
     }
 }

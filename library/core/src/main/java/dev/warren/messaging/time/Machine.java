@@ -50,9 +50,20 @@ public interface Machine {
         return event.await(within.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Returns whether the processors have no time to spare. */
+    default boolean isSaturated() {
+        return false;
+    }
+
     default Tracing tracing() {
         return Tracing.none();
     }
 
-    record Real(Clock clock, Tracing tracing) implements Machine {}
+    record Real(Clock clock, Tracing tracing) implements Machine {
+
+        @Override
+        public boolean isSaturated() {
+            return Processors.areSaturated();
+        }
+    }
 }

@@ -11,15 +11,15 @@ class BatchLoopTest {
     private static final Duration TOOK = Duration.ofMillis(10);
 
     @Test
-    void after_a_batch_of_several_it_rests_for_a_moment_and_after_one_alone_or_a_full_one_not_at_all() {
-        assertThat(BatchLoop.rest(2, MOST, TOOK)).isEqualTo(Duration.ofMillis(20));
-        assertThat(BatchLoop.rest(1, MOST, TOOK)).isZero();
+    void it_pauses_after_a_large_batch_but_not_after_a_small_or_a_full_one() {
+        assertThat(BatchLoop.rest(8, MOST, TOOK)).isEqualTo(Duration.ofMillis(20));
+        assertThat(BatchLoop.rest(7, MOST, TOOK)).isZero();
         assertThat(BatchLoop.rest(MOST, MOST, TOOK)).isZero();
     }
 
     @Test
     void neither_a_stalled_database_nor_a_clock_that_is_set_back_makes_it_rest_for_long() {
-        assertThat(BatchLoop.rest(2, MOST, Duration.ofMinutes(1))).isEqualTo(Duration.ofMillis(50));
-        assertThat(BatchLoop.rest(2, MOST, TOOK.negated())).isZero();
+        assertThat(BatchLoop.rest(8, MOST, Duration.ofMinutes(1))).isEqualTo(Duration.ofMillis(50));
+        assertThat(BatchLoop.rest(8, MOST, TOOK.negated())).isZero();
     }
 }

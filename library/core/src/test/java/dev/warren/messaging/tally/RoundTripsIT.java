@@ -96,6 +96,7 @@ class RoundTripsIT {
                         unconfirmed,
                         new Machine.Real(Clock.fixed(Instant.now(), ZoneOffset.UTC), Tracing.none()),
                         new SimpleMeterRegistry()));
+        loop.open();
         loop.round(Duration.ZERO);
         return loop;
     }
