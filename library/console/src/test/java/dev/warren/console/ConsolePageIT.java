@@ -8,6 +8,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.ColorScheme;
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.console.Bakery.LoafCounted;
@@ -103,13 +104,15 @@ class ConsolePageIT {
                         .size()
                 == 6);
 
-        signIn("reader");
+        signIn("reader", true);
+        check();
         click("main a:text('dead letters')");
         click("a:has-text('injected')");
         click("tbody a[href*='id=']");
         see("pre:has-text('Bakery.java')");
         see("pre:has-text('\"batch\": 9223372036854775807')");
         assertThat(page.locator("main button").count()).isZero();
+        check();
         assertThat(Client.of(port())
                         .as("reader")
                         .changing()
@@ -119,7 +122,7 @@ class ConsolePageIT {
         String letter = page.url();
         page.context().close();
 
-        signIn("baker");
+        signIn("baker", false);
         page.navigate(letter);
         act("Forecast");
         see("dialog li:has-text('1 would fail again')");
@@ -166,7 +169,7 @@ class ConsolePageIT {
         UUID shelf = UUID.randomUUID();
         bakery.publish(new LoafCounted(shelf, false), new LoafCounted(shelf, true));
 
-        signIn("baker");
+        signIn("baker", false);
         open("handlers");
         click("tr:has-text('oven') button");
         confirm();
@@ -213,10 +216,13 @@ class ConsolePageIT {
         return server.getAddress().getPort();
     }
 
-    private void signIn(String user) {
+    private void signIn(String user, boolean isOnPhoneAtNight) {
         String console = "http://127.0.0.1:" + port() + "/ops/console";
-        page = browser.newContext(new Browser.NewContextOptions().setHttpCredentials(user, "secret"))
-                .newPage();
+        var options = new Browser.NewContextOptions().setHttpCredentials(user, "secret");
+        if (isOnPhoneAtNight) {
+            options.setViewportSize(390, 844).setColorScheme(ColorScheme.DARK);
+        }
+        page = browser.newContext(options).newPage();
         page.setDefaultTimeout(Await.LIMIT.toMillis());
         page.onPageError(problems::add);
         page.onRequest(request -> {
@@ -225,6 +231,7 @@ class ConsolePageIT {
             }
         });
         page.navigate(console);
+        see("h2:text('Needs attention')");
     }
 
     private void open(String view) {
@@ -250,13 +257,15 @@ class ConsolePageIT {
         click("dialog .actions button:last-child");
     }
 
-    /** Checks that the view is accessible, and that no markup from a message or an operator became an element. */
+    /** Checks that the view is accessible and fits the screen, and that no user-supplied markup became an element. */
     private void check() {
         assertThat(page.locator("#injected, main img").count()).isZero();
+        assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo(true);
         if (page.evaluate("typeof axe").equals("undefined")) {
             page.evaluate(axe);
         }
         assertThat((List<?>) page.evaluate("""
-                async () => (await axe.run()).violations.map(({id, nodes}) => `${id}: ${nodes[0].html}`)""")).isEmpty();
+                async () => (await axe.run({resultTypes: ["violations"]})).violations.map(({id, nodes}) => `${id}: ${nodes[0].html}`)""")).isEmpty();
     }
 }

@@ -1,9 +1,7 @@
 // The console's data source. Another page can pass the views its own object with the same methods.
+import {query} from "./format.js";
 
 const READ_TIMEOUT_MILLIS = 15_000;
-
-export const query = (parameters) =>
-  new URLSearchParams(Object.entries(parameters ?? {}).filter(([, value]) => value != null)).toString();
 
 /** Returns the data source for the API at a URL. A failed call throws an Error with a `message` and a `status`. */
 export function consoleApi(base) {

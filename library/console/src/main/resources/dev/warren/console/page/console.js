@@ -1,15 +1,14 @@
-// The console's navigation. Each view has a URL of the form #/view?parameters.
-import {consoleApi, query} from "./api.js";
+// The console's views and its session.
+import {consoleApi} from "./api.js";
 import {deadLettersView} from "./dead-letters.js";
 import {h, patch} from "./dom.js";
 import {eventsView} from "./events.js";
 import {handlersView} from "./handlers.js";
-import {icon} from "./icons.js";
-import {mount} from "./live.js";
 import {overviewView} from "./overview.js";
 import {badge} from "./parts.js";
 import {withRates} from "./rates.js";
 import {sagasView} from "./sagas.js";
+import {currentLocation, link, showNavigation, showView, startRouting} from "./shell.js";
 
 const source = withRates(consoleApi("api/"));
 
@@ -22,10 +21,8 @@ const VIEWS = [
 ];
 
 const element = (id) => document.getElementById(id);
-const link = (path, parameters) => `#/${path}?${query(parameters)}`.replace(/\?$/, "");
 
 let session;
-let stop = () => {};
 
 /** Is the view until the session is known, so that a failure is shown and retried like any other. */
 const signingIn = {
@@ -39,25 +36,11 @@ const signingIn = {
 };
 
 function route() {
-  const [, path, search] = location.hash.match(/^#\/([^?]*)\??(.*)$/) ?? [];
+  const {path, parameters} = currentLocation();
   const current = VIEWS.find((view) => view.path === path) ?? VIEWS[0];
-  patch(element("navigation"), VIEWS.map((view) =>
-    h("a", {href: link(view.path), title: view.label, "aria-current": view === current && "page"},
-      icon(view.icon), h("span", null, view.label))));
-  document.title = `${current.label} · ${session?.service ?? "Warren"}`;
-  document.querySelector("dialog")?.close();
-  stop();
-  stop = mount(element("view"), !session ? signingIn : current.create({
-    parameters: Object.fromEntries(new URLSearchParams(search)),
-    href: (parameters) => link(current.path, parameters),
-    link,
-    mayChange: session.mayChange,
-  }));
+  showNavigation(VIEWS, current.path);
+  const href = (changed) => link(current.path, changed);
+  showView(session ? current.create({parameters, href, link, mayChange: session.mayChange}) : signingIn, session?.service ?? "Warren");
 }
 
-addEventListener("hashchange", () => {
-  route();
-  element("view").focus({preventScroll: true});
-  scrollTo(0, 0);
-});
-route();
+startRouting(route);

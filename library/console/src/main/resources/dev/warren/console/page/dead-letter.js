@@ -9,7 +9,7 @@ const LIBRARY_FRAME = /^\s+(at (java\.|jdk\.|sun\.|dev\.warren\.|org\.springfram
 
 export const statusBadge = (status) => badge(words(status), TONES[status]);
 
-export const deadLetterView = (source, {parameters, href, mayChange}) => ({
+export const deadLetterView = (source, {parameters, href, mayChange, correlation = mono}) => ({
   title: "Dead letter",
   load: () => source.find(parameters.id),
   render: (letter) => [
@@ -31,7 +31,7 @@ export const deadLetterView = (source, {parameters, href, mayChange}) => ({
           ["First failure", time(letter.firstFailedAt)],
           ["Last failure", time(letter.lastFailedAt)],
           ["Message id", mono(letter.messageId)],
-          ["Correlation id", letter.correlationId && mono(letter.correlationId)],
+          ["Correlation id", letter.correlationId && correlation(letter.correlationId)],
           ["Dead letter id", mono(letter.id)],
         ])),
         card("History", timeline(history(letter))))),

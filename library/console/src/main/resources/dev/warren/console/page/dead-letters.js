@@ -1,15 +1,16 @@
-// The dead-letter views. The source has the methods of `deadLetters` in api.js.
+// The dead-letter views. The source has the methods of `deadLetters` in api.js; `forecast` is optional.
+// A page from a source that combines several services can have `warnings` about the services that it lacks.
 import {groupActions} from "./dead-letter-actions.js";
 import {deadLetterView, statusBadge} from "./dead-letter.js";
 import {h} from "./dom.js";
 import {brief, number} from "./format.js";
-import {badge, card, detail, empty, heading, mono, pager, table, tabs, time} from "./parts.js";
+import {badge, card, detail, empty, heading, mono, notice, pager, table, tabs, time} from "./parts.js";
 
 const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DISCARDED: "Discarded"};
 
 /**
  * Returns the view, for `mount`, that the parameters select: {id}, {group}, {status} or none.
- * The context is {parameters, href(parameters), mayChange}.
+ * The context is {parameters, href(parameters), mayChange}, and optionally `correlation(id)` to link a correlation id.
  */
 export function deadLettersView(source, context) {
   const {id, group, status = "PARKED"} = context.parameters;
@@ -18,18 +19,22 @@ export function deadLettersView(source, context) {
   return status === "PARKED" ? groupsView(source, context) : statusView(source, context);
 }
 
-const top = ({parameters, href}) => [
+const top = ({parameters, href}, {warnings = []}) => [
   heading("Dead letters", {about: "Messages that failed in every attempt. Parked ones are grouped by handler and cause."}),
   tabs("Status", Object.entries(STATUSES).map(([status, label]) =>
     ({label, href: href({status}), current: status === (parameters.status ?? "PARKED")}))),
+  warnings.map((warning) => notice("warn", warning)),
 ];
+
+const none = (page, otherwise) =>
+  (page.warnings?.length ? empty("None found", "The services that answered have no such dead letters.", "letter") : otherwise);
 
 const groupsView = (source, context) => ({
   title: "Dead letters",
   load: () => source.groups(context.parameters.cursor),
   render: (page) => [
-    top(context),
-    card(null, page.items.length === 0 ? empty("No parked dead letters", "A message appears here when its retries are used up.") : table([
+    top(context, page),
+    card(null, page.items.length === 0 ? none(page, empty("No parked dead letters", "A message appears here when its retries are used up.")) : table([
       {title: "Cause", cell: (it) => [h("a", {class: "cause", href: context.href({group: it.key})}, brief(it.reason)), detail(it.type ?? "no type")]},
       {title: "Handler", kind: "name", cell: (it) => it.handler},
       {title: "Parked", kind: "number", cell: (it) => badge(number(it.count) + (it.more ? "+" : ""), "bad")},
@@ -61,9 +66,9 @@ const statusView = (source, context) => ({
   title: "Dead letters",
   load: () => source.list({status: context.parameters.status, cursor: context.parameters.cursor}),
   render: (page) => [
-    top(context),
+    top(context, page),
     card(null, page.items.length ? letterTable(page.items, context.href)
-      : empty("Nothing here", "No dead letter has this status.", "letter")),
+      : none(page, empty("Nothing here", "No dead letter has this status.", "letter"))),
     pager(page, context.parameters, context.href),
   ],
 });

@@ -6,14 +6,14 @@ import {button, notice} from "./parts.js";
  * Asks for confirmation and then performs an action. A refusal is shown in the dialog, which stays open.
  * `perform` receives the form's values. If it returns content, the dialog shows it as the result.
  */
-export function ask({title, text, fields, confirm, danger, wide, perform}) {
+export function ask({title, text, fields, confirm, dismiss = "Cancel", danger, wide, perform}) {
   const outcome = h("div", {role: "status"});
   const submit = h("button", {class: danger ? "danger solid" : "primary"}, confirm);
-  const cancel = button("Cancel", () => dialog.close());
+  const cancel = button(dismiss, () => dialog.close());
   const inputs = h("div", {class: "fields"}, text && h("p", {class: "muted"}, text), fields);
   const form = h("form", {onsubmit}, h("h2", {id: "dialog-title"}, title), inputs, outcome,
     h("div", {class: "actions"}, cancel, submit));
-  const dialog = h("dialog", {class: wide && "wide", "aria-labelledby": "dialog-title", onclose: () => dialog.remove()}, form);
+  const dialog = open(form, wide);
 
   async function onsubmit(event) {
     event.preventDefault();
@@ -35,9 +35,19 @@ export function ask({title, text, fields, confirm, danger, wide, perform}) {
       refresh();
     }
   }
+}
 
+/** Shows content in a dialog that only has to be closed. */
+export function inform(title, content) {
+  open(h("form", {method: "dialog"}, h("h2", {id: "dialog-title"}, title), content,
+    h("div", {class: "actions"}, h("button", null, "Close"))));
+}
+
+function open(form, wide) {
+  const dialog = h("dialog", {class: wide && "wide", "aria-labelledby": "dialog-title", onclose: () => dialog.remove()}, form);
   document.body.append(dialog);
   dialog.showModal();
+  return dialog;
 }
 
 export const field = (label, name, attributes) =>
@@ -48,4 +58,5 @@ export const reasonField = () => field("Reason, for the audit log", "reason", {r
 export const textArea = (label, name, text, rows) =>
   h("label", null, label, h("textarea", {name, rows, spellcheck: "false"}, text));
 
-export const checkbox = (label, name) => h("label", {class: "choice"}, h("input", {type: "checkbox", name}), label);
+export const checkbox = (label, name, checked = false) =>
+  h("label", {class: "choice"}, h("input", {type: "checkbox", name, checked}), label);

@@ -20,6 +20,7 @@ export const brief = (reason) => reason.replace(/^(cannot be handled: )?([a-z]\w
 const UNITS = [[86_400_000, "d"], [3_600_000, "h"], [60_000, "min"], [1000, "s"]];
 
 export function duration(millis) {
+  if (millis > 0 && millis < 0.9995) return `${Math.round(millis * 1000)} µs`;
   const [size, unit] = UNITS.find(([least]) => millis >= least) ?? [1, "ms"];
   const value = millis / size;
   return `${number(Number(value.toFixed(value < 10 && size <= 1000 ? 1 : 0)))} ${unit}`;
@@ -30,6 +31,10 @@ export function relative(instant) {
   if (Math.abs(ahead) < 2000) return "now";
   return ahead > 0 ? `in ${duration(ahead)}` : `${duration(-ahead)} ago`;
 }
+
+/** Returns a query string without the parameters that are null. */
+export const query = (parameters) =>
+  new URLSearchParams(Object.entries(parameters ?? {}).filter(([, value]) => value != null)).toString();
 
 export const absolute = (instant) =>
   new Date(instant).toLocaleString("en-US", {dateStyle: "medium", timeStyle: "medium", hourCycle: "h23"});

@@ -42,7 +42,7 @@ export function handlersView(source, {mayChange}) {
     load: () => source.overview(),
     render: (overview) => [
       heading("Handlers", {about: "Calls in this instance since it started. Each failed attempt leads to a retry or a dead letter."}),
-      overview.health.consuming !== "yes" && notice("bad", `Consuming: ${overview.health.consuming}`),
+      overview.health.consuming !== "yes" && notice("bad", `This instance is not consuming: ${overview.health.consuming.replace(/^no: /, "")}`),
       card(null, overview.handlers.length ? handlerTable(overview)
         : empty("No handlers", "This service only publishes events, or uses a decider.", "handler")),
     ],

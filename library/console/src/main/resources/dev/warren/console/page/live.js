@@ -1,4 +1,5 @@
 // Shows a view and keeps it current. A view is {title, load(): Promise<data>, render(data): content}.
+// It can also have an `interval` in milliseconds, and a `close()` that is called when it is replaced.
 import {h, patch} from "./dom.js";
 import {card, empty, heading, notice} from "./parts.js";
 
@@ -45,7 +46,7 @@ export function mount(root, view) {
     }
     if (turn !== latest) return;
     content.removeAttribute("aria-busy");
-    timer = setTimeout(update, INTERVAL_MILLIS);
+    timer = setTimeout(update, view.interval ?? INTERVAL_MILLIS);
   }
 
   addEventListener(REFRESH, update);
@@ -54,5 +55,6 @@ export function mount(root, view) {
     latest++;
     clearTimeout(timer);
     removeEventListener(REFRESH, update);
+    view.close?.();
   };
 }

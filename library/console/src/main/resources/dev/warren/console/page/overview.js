@@ -1,7 +1,7 @@
 import {h} from "./dom.js";
 import {doneBy, number, plural, rate} from "./format.js";
 import {icon} from "./icons.js";
-import {badge, card, detail, empty, heading, sparkline, timeline} from "./parts.js";
+import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
 import {queueTable} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
@@ -49,8 +49,6 @@ export function overviewView(source, {link}) {
 }
 
 function figures({health, readings}) {
-  const figure = (label, value, unit, values, tone) => h("div", {class: "card figure"},
-    h("span", {class: "muted"}, label), h("strong", null, value, " ", h("small", null, unit)), sparkline(values, tone));
   const rated = (label, total, tone) => {
     const now = recentRate(readings, total);
     return figure(label, now == null ? "–" : rate(now), "per second", series(readings, total), tone);

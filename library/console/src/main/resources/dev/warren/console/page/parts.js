@@ -62,13 +62,17 @@ export const pager = (page, parameters, href) =>
     page.nextCursor &&
       h("a", {class: "button", href: href({...parameters, cursor: page.nextCursor})}, "Next page", icon("next")));
 
-/** An entry is {at, title, text, tone}. */
+/** An entry is {at, title, text, tone}. It can have an `aside` instead of the time. */
 export const timeline = (entries) =>
-  h("ol", {class: "timeline"}, entries.map(({at, title, text, tone}) =>
-    h("li", {class: tone}, h("div", null, h("strong", null, title), text && detail(text)), at && time(at))));
+  h("ol", {class: "timeline"}, entries.map(({at, aside, title, text, tone}) =>
+    h("li", {class: tone}, h("div", null, h("strong", null, title), text && detail(text)), aside ?? (at && time(at)))));
 
-export function sparkline(values, tone = "") {
-  const top = Math.max(...values, 1);
+/** A summary figure above the line of its recent values. */
+export const figure = (label, value, unit, values, tone) => h("div", {class: "card figure"},
+  h("span", {class: "muted"}, label), h("strong", null, value, " ", h("small", null, unit)), sparkline(values, tone));
+
+function sparkline(values, tone = "") {
+  const top = Math.max(...values, 1) * 1.25;
   const points = (values.length > 1 ? values : [values[0] ?? 0, values[0] ?? 0])
     .map((value, index, all) => `${(100 * index) / (all.length - 1)} ${29 - (26 * value) / top}`).join("L");
   return h("svg", {class: `sparkline ${tone}`, viewBox: "0 0 100 30", preserveAspectRatio: "none", "aria-hidden": "true"},
