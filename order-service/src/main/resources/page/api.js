@@ -1,93 +1,57 @@
-import { token } from "./identity.js";
+// Calls the shop's HTTP API. The token stays in this tab and is sent only to the page's own origin.
 
-/**
- * Why something could not be done; `message` is in words.
- *
- * @property {number} status 0 if nobody answered
- * @property {string} code as in problem+json, or NO_ANSWER
- * @property {number} retryAfter in seconds; null if nothing was said of it
- * @property {object} told the answer's body, if it was JSON
- */
+const TOKEN = "warren.token";
+const READ_TIMEOUT_MILLIS = 15_000;
+
+export const token = () => sessionStorage.getItem(TOKEN) ?? "";
+
+/** Drops what cannot be part of a header, such as the line breaks of a pasted token. */
+export const setToken = (text) => sessionStorage.setItem(TOKEN, text.trim().replace(/^Bearer\s+/i, "").replace(/[^!-~]/g, ""));
+
+/** A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON. */
 export class Problem extends Error {
-  constructor(message, { status = 0, code = "NO_ANSWER", retryAfter = null, told = {} } = {}) {
+  constructor(message, {status = 0, retryAfter = null, body = {}} = {}) {
     super(message);
-    Object.assign(this, { name: "Problem", status, code, retryAfter, told });
+    Object.assign(this, {name: "Problem", status, retryAfter, body});
   }
 }
 
-/** The page may stand under a path of a proxy: what is asked begins where the page is. */
-const here = (path) => new URL(path.replace(/^\//, ""), document.baseURI);
+/** Resolves a path against the page, which can be under a proxy's path prefix. */
+const resolve = (path) => new URL(path.replace(/^\//, ""), document.baseURI);
 
-/**
- * Asks, and returns as soon as the answer begins.
- *
- * @throws {Problem} if the answer is no success, or there is none
- * @throws {DOMException} AbortError if `signal` says so
- */
-export async function begin(method, path, { body, headers = {}, signal } = {}) {
-  const all = new Headers(headers);
-  if (token()) {
-    all.set("Authorization", `Bearer ${token()}`);
-  }
-  if (body !== undefined) {
-    all.set("Content-Type", "application/json");
-  }
-  let answer;
+/** Returns the response as soon as it begins. Throws a Problem, or an AbortError if the signal aborts the call. */
+export async function request(method, path, {body, headers, signal} = {}) {
+  let response;
   try {
-    answer = await fetch(here(path), {
-      method, headers: all, signal, cache: "no-store", body: body === undefined ? undefined : JSON.stringify(body),
+    response = await fetch(resolve(path), {
+      method, signal, cache: "no-store", body: JSON.stringify(body),
+      headers: {...headers, ...(token() && {Authorization: `Bearer ${token()}`}), ...(body && {"Content-Type": "application/json"})},
     });
-  } catch (e) {
-    if (e.name === "AbortError") {
-      throw e;
-    }
-    throw new Problem(`${here("").host} is unreachable. Run ./warren status to check that order-service is running.`);
+  } catch (error) {
+    if (error.name === "AbortError") throw error;
+    throw new Problem(error.name === "TimeoutError" ? "The service did not answer in time." : "The shop does not answer. The page keeps trying.");
   }
-  if (!answer.ok) {
-    throw await problemOf(answer, path);
-  }
-  return answer;
+  if (response.ok) return response;
+  const {status} = response;
+  const problem = await response.json().catch(() => ({}));
+  const message = problem.detail || problem.title || `The request failed with HTTP status ${status}.`;
+  throw new Problem(message.replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1)),
+    {status, retryAfter: Number(response.headers.get("Retry-After")) || null, body: problem});
 }
 
-async function problemOf(answer, path) {
-  const { status } = answer;
-  const told = await answer.json().catch(() => ({}));
-  const retryAfter = Number(answer.headers.get("Retry-After")) || null;
-  return new Problem(inWords(status, told, path), { status, code: told.code ?? `HTTP_${status}`, retryAfter, told });
+async function call(method, path, options) {
+  const response = await request(method, path, options);
+  const text = await response.text();
+  return text && /json/.test(response.headers.get("Content-Type")) ? JSON.parse(text) : text;
 }
 
-function inWords(status, { detail, title }, path) {
-  if (status === 401) {
-    return token() ? `The token was rejected: ${detail ?? "enter a new token"}.` : "A token is required. Enter one at the top of the page.";
-  }
-  if (status === 403) {
-    return detail ?? "This requires the operator role. Create a token with ./warren token --operator.";
-  }
-  return detail ?? title ?? `The request to ${path} failed with HTTP status ${status}.`;
-}
-
-/** JSON as an object, anything else as text, nothing as null. */
-async function bodyOf(answer) {
-  const text = await answer.text();
-  if (text === "") {
-    return null;
-  }
-  return /json/.test(answer.headers.get("Content-Type") ?? "") ? JSON.parse(text) : text;
-}
-
-/** Asks and returns `{status, headers, body}`. Throws as {@link begin}. */
-async function ask(method, path, options) {
-  const answer = await begin(method, path, options);
-  return { status: answer.status, headers: answer.headers, body: await bodyOf(answer) };
-}
-
-const bodyOnly = (method) => async (path, body, headers) => (await ask(method, path, { body, headers })).body;
-
-/** What panels ask with: `get(path)`, `post(path, body?, headers?)`, …, each returning the answer's body; `ask` returns all of it. */
+/** Each method returns the response's body: JSON as an object, anything else as text. */
 export const api = {
-  ask,
-  get: async (path, headers) => (await ask("GET", path, { headers })).body,
-  post: bodyOnly("POST"),
-  put: bodyOnly("PUT"),
-  delete: bodyOnly("DELETE"),
+  get: (path, timeoutMillis = READ_TIMEOUT_MILLIS) => call("GET", path, {signal: AbortSignal.timeout(timeoutMillis)}),
+  post: (path, body, headers) => call("POST", path, {body, headers}),
+  put: (path, body) => call("PUT", path, {body}),
+  delete: (path) => call("DELETE", path),
 };
+
+/** Reads from a service whose outage must not hide the rest of a view. Returns {data} or {problem}. */
+export const tryGet = (path) => api.get(path, 5000).then((data) => ({data}), (problem) => ({problem}));

@@ -1,92 +1,121 @@
-// What services could not handle, all services together: list, one opened, many redriven.
+// The data source for the console's dead-letter views. It combines the /dead-letters APIs of all services.
+// The id of a dead letter or a redrive is "service/id".
+import {query} from "./console/format.js";
 
-import { inspect } from "./dead-letter.js";
-import { h, setText } from "./dom.js";
-import { keyedTable } from "./keyed.js";
-import { serviceNames } from "./names.js";
-import { every } from "./polling.js";
-import { redriver } from "./redrive.js";
-import { clock, count } from "./words.js";
+const PAGE = 200;
+const LIST = 25;
+const MAX_PER_GROUP = 1000;
 
-/** Of each service so many at most: the newest. */
-const SHOWN = 50;
+/** A forecast runs the handler for each message. */
+const FORECAST_TIMEOUT_MILLIS = 120_000;
 
-const STATUSES = { PARKED: "parked", REDRIVEN: "redriven", HANDLED: "handled", DISCARDED: "discarded" };
+/**
+ * Returns the longest part of a reason that has no ids or numbers. A group is the API's filter for this text and a
+ * type, so the group's list shows exactly the messages that its actions affect.
+ */
+export const causeOf = (reason) =>
+  reason.slice(0, 300).split(/[\w-]*\d[\w-]*/).reduce((longest, part) => (part.length > longest.length ? part : longest));
 
-export function mount(section, context) {
-  const { api, onSecond } = context;
-  const status = h("select", { id: "dead-letters-status", onchange: look }, Object.entries(STATUSES).map(([value, text]) => h("option", { value }, text)));
-  const service = h("select", { id: "dead-letters-service", onchange: look }, h("option", { value: "" }, "all services"));
-  const summary = h("p", { id: "dead-letters-summary", role: "status" });
-  const table = keyedTable("List of dead letters", ["Message", "Service", "Reason", "Attempts", "Last failed", "Actions"], row);
-  const redrives = redriver(context, look);
-  const sendAll = h("button", { type: "button", onclick: sendAllBack }, "Redrive all…");
-  section.append(
-    h("p", { class: "hint" }, "A message that cannot be handled is parked here until you redrive or discard it. It does not block later messages."),
-    h("div", { class: "row" },
-      h("label", {}, "Status", status),
-      h("label", {}, "Service", service),
-      sendAll),
-    redrives.element, summary, table.element);
-  let parked = new Map();
+/** @param serviceNames returns a promise of the services that have dead letters */
+export function deadLetterSource(api, serviceNames) {
+  const base = (service) => `/services/${encodeURIComponent(service)}/dead-letters`;
+  const at = (id, kind = "") => {
+    const [service, own] = id.split("/");
+    return `${base(service)}/${kind}${encodeURIComponent(own)}`;
+  };
+  const owned = (service, item) => ({...item, id: `${service}/${item.id}`});
+  const groupOf = (key) => {
+    const {service, type, reason} = Object.fromEntries(new URLSearchParams(key));
+    return {service, filter: {type, reason}};
+  };
 
-  /** The services that have something to redrive, as far as they are shown. */
-  const waiting = () => [...parked].filter(([name, n]) => n > 0 && (!service.value || service.value === name)).map(([name]) => name);
-
-  async function sendAllBack() {
-    sendAll.disabled = true;
-    await redrives.start(waiting()).finally(() => (sendAll.disabled = false));
+  async function list(service, filter) {
+    const {items, nextCursor} = await api.get(`${base(service)}?${query(filter)}`);
+    return {items: items.map((it) => owned(service, it)), nextCursor};
   }
 
-  function row({ id, name, type, reason, attempts, lastFailedAt, status }) {
-    const what = type ?? "no type";
+  /** Returns the newest parked dead letters, at least `limit` if there are that many. */
+  async function parked(service, filter, limit) {
+    const items = [];
+    let cursor;
+    do {
+      const page = await list(service, {...filter, status: "PARKED", limit: PAGE, cursor});
+      items.push(...page.items);
+      cursor = page.nextCursor;
+    } while (cursor && items.length < limit);
+    return {items, more: Boolean(cursor)};
+  }
+
+  async function fromAll(read) {
+    const names = await serviceNames();
+    const results = await Promise.allSettled(names.map(read));
+    if (results.every((it) => it.reason)) throw results[0]?.reason ?? new Error("The service registry cannot be read.");
     return {
-      attributes: { "data-status": status },
-      cells: [
-        what, name, h("td", { class: "reason" }, reason), h("td", { class: "num" }, attempts), clock(lastFailedAt),
-        h("button", { type: "button", "aria-label": `Inspect ${what} in ${name}, ${id}`, onclick: () => inspect(context, name, id, look) }, "Inspect"),
-      ],
+      pages: results.flatMap((it) => it.value ?? []),
+      warnings: results.flatMap((it, index) => (it.reason ? `${names[index]} could not be queried. ${it.reason.message}` : [])),
     };
   }
 
-  async function look() {
-    try {
-      const names = await serviceNames(api);
-      offer(names);
-      const wanted = service.value ? [service.value] : names;
-      const pages = await Promise.all(wanted.map((name) => page(name)));
-      table.show(pages.flatMap((it) => it.letters).sort((one, other) => other.lastFailedAt.localeCompare(one.lastFailedAt)));
-      setText(summary, told(pages));
-    } catch (problem) {
-      setText(summary, problem.message);
-    }
+  async function groupsOf(service) {
+    const {items, more} = await parked(service, {}, MAX_PER_GROUP);
+    return [...Map.groupBy(items, ({type, reason}) => query({service, type, reason: causeOf(reason) || null}))]
+      .map(([key, letters]) => ({...letters[0], key, handler: service, count: letters.length, more}));
   }
 
-  async function page(name) {
-    try {
-      const { items, nextCursor } = await api.get(`/services/${name}/dead-letters?status=${status.value}&limit=${SHOWN}`);
-      if (status.value === "PARKED") {
-        parked.set(name, items.length);
-      }
-      return { letters: items.map((it) => ({ ...it, name, key: `${name} ${it.id}` })), more: nextCursor !== null };
-    } catch (problem) {
-      return { letters: [], more: false, silence: `${name} could not be queried: ${problem.message}` };
-    }
+  /** Ids begin with the time and serve as cursors, so one cursor pages through all services. */
+  async function merged(status, cursor) {
+    const {pages, warnings} = await fromAll((service) => list(service, {status, cursor, limit: LIST}));
+    const own = (letter) => letter.id.split("/")[1];
+    const newestFirst = (a, b) => own(b).localeCompare(own(a));
+    // A page that is not its service's last one ends the list, because older dead letters of that service are unread.
+    const [end] = pages.filter((it) => it.nextCursor).sort((a, b) => newestFirst(a.items.at(-1), b.items.at(-1)));
+    const items = pages.flatMap((it) => it.items).sort(newestFirst).filter((it) => !end || newestFirst(it, end.items.at(-1)) <= 0);
+    return {items, nextCursor: end?.nextCursor, warnings};
   }
 
-  function told(pages) {
-    const n = pages.reduce((sum, it) => sum + it.letters.length, 0);
-    const more = pages.some((it) => it.more) ? ` The newest ${SHOWN} of each service are shown.` : "";
-    const silences = pages.flatMap((it) => it.silence ?? []);
-    const isNone = n === 0 && status.value === "PARKED" && silences.length === 0;
-    const all = isNone ? "No dead letters are parked." : `${count(n, "dead letter")} ${STATUSES[status.value]}.`;
-    return [all + more, ...silences].join(" ");
-  }
+  const discard = (id, reason) => api.delete(`${at(id)}?${query({reason})}`);
 
-  function offer(names) {
-    const there = new Set([...service.options].map((it) => it.value));
-    service.append(...names.filter((it) => !there.has(it)).map((it) => h("option", { value: it }, it)));
-  }
+  return {
+    async groups() {
+      const {pages, warnings} = await fromAll(groupsOf);
+      return {items: pages, warnings};
+    },
+    list({group, status, cursor}) {
+      if (!group) return merged(status, cursor);
+      const {service, filter} = groupOf(group);
+      return list(service, {...filter, status: "PARKED", cursor, limit: LIST});
+    },
+    find: async (id) => ({...withDetails(await api.get(at(id))), id}),
+    redrive: (id, force) => api.post(`${at(id)}/redrive?${query({force})}`),
+    edit: (id, changes) => api.put(at(id), changes),
+    discard,
+    forecastGroup(group, force) {
+      const {service, filter} = groupOf(group);
+      return api.get(`${base(service)}/forecast?${query({...filter, force})}`, FORECAST_TIMEOUT_MILLIS).then((it) => ({failing: {}, ...it}));
+    },
+    async redriveGroup(group, force) {
+      const {service, filter} = groupOf(group);
+      return owned(service, await api.post(`${base(service)}/redrive?${query({...filter, force})}`));
+    },
+    async discardGroup(group, reason) {
+      const {service, filter} = groupOf(group);
+      const oldest = (await parked(service, filter, Infinity)).items.slice(-MAX_PER_GROUP);
+      for (const {id} of oldest) await discard(id, reason);
+      return {discarded: oldest.length};
+    },
+    progress: async (id) => ({...await api.get(at(id, "redrives/")), id}),
+  };
+}
 
-  every(3, onSecond, look);
+/** Converts a dead letter to the form that the console's API has. */
+function withDetails({headers: {"warren-stack-trace": stackTrace, "warren-history": failures = [], ...headers} = {}, deeds = [], ...letter}) {
+  const shownBytes = letter.body == null ? atob(letter.bodyBase64).length : new TextEncoder().encode(letter.body).length;
+  return {
+    ...letter,
+    stackTrace,
+    failures: [failures].flat(),
+    headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])),
+    truncated: "warren-whole-body" in headers || shownBytes < letter.bodySize,
+    auditLog: deeds.map((it) => ({...it, actor: it.byWhom})),
+  };
 }

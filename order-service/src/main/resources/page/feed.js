@@ -1,18 +1,16 @@
-import { begin, Problem } from "./api.js";
-import { onChange } from "./identity.js";
+import { Problem, request } from "./api.js";
 import { sseReader } from "./sse.js";
 
 /** The server is never silent for longer than 15 s. */
 const SILENCE = 45_000;
 const FIRST_WAIT = 500;
 const LONGEST_WAIT = 15_000;
-const UNTIL_WOKEN = 2 ** 31 - 1;
 
 /** Whoever was away for longer is not told what came in between: it is the present that the page shows. */
 const AWAY = 10_000;
 
 /**
- * The one connection to `/events` that all panels share. By fetch, as EventSource cannot show a token. Comes back by itself, from where it
+ * The one connection to `/events` that all views share. By fetch, as EventSource cannot show a token. Comes back by itself, from where it
  * was; rests while the tab is hidden.
  *
  * `on(listener)`: each event, a CloudEvent `{type, source, subject, time, correlationid, traceparent, data, …}`; returns what ends it.
@@ -78,7 +76,7 @@ export function openFeed() {
       become("connecting");
     }
     const headers = lastEventId ? { "Last-Event-ID": lastEventId } : {};
-    const answer = await begin("GET", "/events", { headers, signal: stop.signal });
+    const answer = await request("GET", "/events", { headers, signal: stop.signal });
     attempts = 0;
     become("connected", { isNew: lastEventId === "" });
     await read(answer);
@@ -128,8 +126,9 @@ export function openFeed() {
       }
       if (trouble?.status === 401 || trouble?.status === 403) {
         become("refused", { problem: trouble });
-        await pause(UNTIL_WOKEN);
-      } else if (!document.hidden) {
+        return;
+      }
+      if (!document.hidden) {
         become("waiting", { problem: trouble });
         await pause(Math.min(LONGEST_WAIT, FIRST_WAIT * 2 ** attempts++) * (0.5 + Math.random() / 2));
       }
@@ -137,12 +136,6 @@ export function openFeed() {
   }
 
   document.addEventListener("visibilitychange", () => (document.hidden ? stop.abort() : wake()));
-  onChange(() => {
-    // Whoever asks with another one sees another feed.
-    lastEventId = "";
-    stop.abort();
-    wake();
-  });
   run();
 
   return {

@@ -1,6 +1,6 @@
 // What a service says of itself, in words. Pure.
 
-import { count } from "./words.js";
+import {plural} from "./console/format.js";
 
 export const WELL = "healthy";
 
@@ -15,7 +15,7 @@ export function inWords({ status = "UNKNOWN", details = {} }) {
 }
 
 function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, consuming = "yes", ...others }) {
-  const wait = outbox ? `outbox: ${outbox}` : `${count(outboxPending, "message")} waiting in the outbox`;
+  const wait = outbox ? `outbox: ${outbox}` : `${plural(outboxPending, "message")} waiting in the outbox`;
   const troubles = [
     database !== "up" && `the database is unavailable, so requests are rejected (${database})`,
     broker !== "up" && `the broker is unavailable (${broker}); ${wait}`,

@@ -1,87 +1,105 @@
-// The way of an order through the services, as the events of the contract tell it, and the words for it. Pure.
+// The order saga as a graph, and the edges along which each event moves an order. SagaMapTest compares the graph with OrderSaga.
 
 export const SERVICES = ["order-service", "user-service", "payment-service", "notification-service"];
 
-/**
- * The steps in their order. `good` and `bad` are what is said there, and with which word it is counted; `column` is where the step stands
- * in the map, `next` where the order goes from there.
- */
-export const STEPS = [
-  { id: "placed", column: 1, service: "order-service", good: ["order.placed", "placed"], next: "credit" },
-  { id: "credit", column: 2, service: "user-service", good: ["user.credit-reserved", "credit reserved"], bad: ["user.credit-refused", "refused"], next: "asked" },
-  { id: "asked", column: 3, service: "order-service", good: ["order.payment-requested", "payment requested"], next: "payment" },
-  { id: "payment", column: 4, service: "payment-service", good: ["payment.captured", "payment captured"], bad: ["payment.declined", "declined"], next: "ended" },
-  { id: "ended", column: 5, service: "order-service", good: ["order.confirmed", "confirmed"], bad: ["order.cancelled", "cancelled"], next: "told" },
-  { id: "told", column: 6, service: "notification-service", good: ["notification.sent", "email sent"], bad: ["notification.failed", "failed"] },
-  { id: "released", column: 6, service: "user-service", good: ["user.credit-released", "credit released"] },
-  { id: "refunded", column: 6, service: "payment-service", good: ["payment.refunded", "payment refunded"] },
-];
-
-/** The statuses in which an order waits: the step that it made last, and what is told of it. */
-export const OPEN = {
-  PLACED: {
-    step: "placed", state: "Placed",
-    waits: "user-service to reserve the credit",
-    next: "Once the credit is reserved, the payment is requested. If the reservation is refused or times out, the order is cancelled.",
-  },
-  CREDIT_RESERVED: {
-    step: "asked", state: "Credit reserved, payment requested",
-    waits: "payment-service to capture the payment",
-    next: "Once the payment is captured, the order is confirmed and the customer receives an email. If the payment is declined or times out, the order is cancelled and the credit is released.",
-  },
+/** The keys are the constants of Stage. `waitsFor` marks the nodes at which an order waits for a reply. */
+export const NODES = {
+  PLACED: {title: "Placed", list: "All orders", tone: "info"},
+  CREDIT: {title: "Credit check", list: "Waiting for credit", tone: "info", waitsFor: "user-service"},
+  PAYMENT: {title: "Payment", list: "Waiting for payment", tone: "info", waitsFor: "payment-service"},
+  DELAYED: {title: "Customer or bank", list: "Waiting for the customer or bank", tone: "info", waitsFor: "3-D Secure, debit"},
+  CONFIRMED: {title: "Confirmed", list: "Confirmed", tone: "good"},
+  FULFILLED: {title: "Fulfilled", list: "Fulfilled", tone: "good"},
+  CANCELLED: {title: "Cancelled", list: "Cancelled", tone: "bad"},
+  RELEASE: {title: "Credit release", list: "Waiting for a credit release", tone: "warn", waitsFor: "user-service"},
+  REFUND: {title: "Refund", list: "Waiting for a refund", tone: "warn", waitsFor: "payment-service"},
+  SETTLED: {title: "Settled", list: "Cancelled and settled", tone: ""},
 };
 
-/** What an order is undone by: nobody waits there. */
-export const UNDOING = new Set(["released", "refunded"]);
+/** The transitions and their labels. An edge from a node to itself is news that does not move the order. */
+export const EDGES = {
+  "PLACED>CREDIT": "",
+  "PLACED>CONFIRMED": "free order",
+  "CREDIT>PAYMENT": "",
+  "CREDIT>CANCELLED": "refused, timed out",
+  "PAYMENT>CONFIRMED": "",
+  "PAYMENT>DELAYED": "",
+  "PAYMENT>CANCELLED": "declined, timed out",
+  "DELAYED>CONFIRMED": "",
+  "DELAYED>CANCELLED": "",
+  "CONFIRMED>CONFIRMED": "refund or dispute",
+  "CONFIRMED>FULFILLED": "",
+  "CONFIRMED>CANCELLED": "on request",
+  "FULFILLED>CANCELLED": "by support",
+  "CANCELLED>RELEASE": "",
+  "CANCELLED>REFUND": "",
+  "CANCELLED>SETTLED": "nothing to undo",
+  "RELEASE>SETTLED": "credit released",
+  "REFUND>REFUND": "failed or cancelled",
+  "REFUND>SETTLED": "refunded or not charged",
+};
 
-const BY_TYPE = new Map(
-  STEPS.flatMap((step) => [
-    [step.good[0], { step: step.id, isBad: false }],
-    ...(step.bad ? [[step.bad[0], { step: step.id, isBad: true }]] : []),
-  ]),
-);
+const unversioned = (type) => type.replace(/\.v\d+$/, "");
 
-/** A free order skips the steps before its end. */
-const FREE = new Map([["order.free-confirmed", { step: "ended", isBad: false }], ["order.free-cancelled", { step: "ended", isBad: true }]]);
+const step = (from, to) => ({edges: [`${from}>${to}`], at: [to]});
+const stay = (at, edges = []) => ({edges, at});
 
-const BY_ID = new Map(STEPS.map((step) => [step.id, step]));
+/** Where an order that the page has not seen before must have been. */
+const CANCELLED_AT = {
+  UNKNOWN_USER: "CREDIT", INSUFFICIENT_CREDIT: "CREDIT", CURRENCY_MISMATCH: "CREDIT", CREDIT_TIMEOUT: "CREDIT",
+  PAYMENT_DECLINED: "PAYMENT", PAYMENT_TIMEOUT: "PAYMENT",
+};
 
-export const stepOf = (id) => BY_ID.get(id);
-
-/**
- * Where an event belongs on the way, whatever its version.
- *
- * @returns {{step: string, isBad: boolean}|undefined} nothing if it is none of an order's
- */
-export function placeOf(type) {
-  const name = type.replace(/\.v\d+$/, "");
-  return BY_TYPE.get(name) ?? FREE.get(name);
+function cancel(at, {reason}) {
+  if (at.includes("RELEASE") || at.includes("REFUND")) return stay(at);
+  const from = at[0] ?? CANCELLED_AT[reason] ?? "CONFIRMED";
+  const isRefused = CANCELLED_AT[reason] === "CREDIT" && reason !== "CREDIT_TIMEOUT";
+  const next = isRefused ? ["SETTLED"] : from === "CREDIT" || reason === "PAYMENT_DECLINED" ? ["RELEASE"] : ["RELEASE", "REFUND"];
+  return {edges: [`${from}>CANCELLED`, ...next.map((node) => `CANCELLED>${node}`)], at: next};
 }
 
-const EVENTS = {
-  "order.placed": "placed the order",
-  "order.payment-requested": "requested the payment",
-  "order.confirmed": "confirmed the order",
-  "order.cancelled": "cancelled the order",
-  "order.fulfilled": "marked the order as fulfilled",
-  "order.free-confirmed": "confirmed the free order",
-  "order.free-cancelled": "cancelled the free order",
-  "user.credit-reserved": "reserved the credit",
-  "user.credit-refused": "refused to reserve the credit",
-  "user.credit-released": "released the credit",
-  "payment.captured": "captured the payment",
-  "payment.declined": "declined the payment",
-  "payment.refunded": "refunded the payment",
-  "payment.action-required": "requested customer action",
-  "payment.settling": "started waiting for the bank",
-  "payment.refund-succeeded": "completed a refund",
-  "payment.refund-failed": "reported a failed refund",
-  "payment.refund-cancelled": "reported a cancelled refund",
-  "payment.disputed": "reported a dispute",
-  "payment.dispute-closed": "reported the dispute as closed",
-  "notification.sent": "sent an email",
-  "notification.failed": "could not notify the customer",
+const undone = (node) => (at) => {
+  if (!at.includes(node)) return stay(at);
+  const left = at.filter((it) => it !== node);
+  return {edges: [`${node}>SETTLED`], at: left.length ? left : ["SETTLED"]};
 };
+const delayed = (at) => (at[0] === "PAYMENT" ? step("PAYMENT", "DELAYED") : stay(at));
+const news = (at) => stay(at, at.includes("REFUND") ? [] : ["CONFIRMED>CONFIRMED"]);
+const refundLost = (at) => stay(at, [at.includes("REFUND") ? "REFUND>REFUND" : "CONFIRMED>CONFIRMED"]);
 
-/** What somebody did who says that. */
-export const eventInWords = (type) => EVENTS[type.replace(/\.v\d+$/, "")] ?? type;
+const MOVES = new Map([
+  ["order.placed", (at) => (at.length ? stay(at) : step("PLACED", "CREDIT"))],
+  ["order.free-confirmed", () => step("PLACED", "CONFIRMED")],
+  ["order.payment-requested", (at) => (at[0] === "CREDIT" ? step("CREDIT", "PAYMENT") : stay(at))],
+  ["order.confirmed", (at) => step(at[0] === "DELAYED" ? "DELAYED" : "PAYMENT", "CONFIRMED")],
+  ["order.fulfilled", () => step("CONFIRMED", "FULFILLED")],
+  ["order.cancelled", cancel],
+  ["order.free-cancelled", (at) => ({edges: [`${at[0] ?? "CONFIRMED"}>CANCELLED`, "CANCELLED>SETTLED"], at: ["SETTLED"]})],
+  ["user.credit-released", undone("RELEASE")],
+  ["payment.refunded", undone("REFUND")],
+  ["payment.declined", undone("REFUND")],
+  ["payment.action-required", delayed],
+  ["payment.settling", delayed],
+  ["payment.refund-succeeded", news],
+  ["payment.disputed", news],
+  ["payment.refund-failed", refundLost],
+  ["payment.refund-cancelled", refundLost],
+]);
+
+/**
+ * Returns {edges, at}: the edges that an event makes an order take, and the nodes at which it is then.
+ * `at` is empty for an order that is not known. A request that is sent again takes no edge.
+ */
+export const move = (at, {type, data}) => MOVES.get(unversioned(type))?.(at, data ?? {}) ?? stay(at);
+
+/** Returns the node of an order from the HTTP API. */
+export function stageOf({stage, status, waitingFor, fulfilledAt}) {
+  if (stage) return stage;
+  switch (status) {
+    case "PLACED": return "CREDIT";
+    case "CREDIT_RESERVED": return waitingFor === "payment" ? "PAYMENT" : "DELAYED";
+    case "CONFIRMED": return fulfilledAt ? "FULFILLED" : "CONFIRMED";
+    case "CANCELLED": return !waitingFor ? "SETTLED" : waitingFor.includes("refund") ? "REFUND" : "RELEASE";
+    default: return "PLACED";
+  }
+}

@@ -1,59 +1,47 @@
-import { h, setText } from "./dom.js";
-import { SERVICES, STEPS } from "./journey.js";
-import { count, duration, rate } from "./words.js";
+// Draws the saga map. Each node is a link to its orders.
+import {h} from "./console/dom.js";
+import {duration, number, rate} from "./console/format.js";
+import {link} from "./console/shell.js";
+import {EDGES, NODES} from "./journey.js";
+import {NARROW, NODE_HEIGHT, NODE_WIDTH, roundedPath, WIDE} from "./map-layout.js";
 
-/** Shorter than that is on its way, not waiting. */
-const PATIENCE = 2_000;
+/** An order that has waited for a shorter time is in progress, not stuck. */
+const STUCK_MILLIS = 5000;
 
-/**
- * The services as lanes, and in them the steps of an order with what happens there each second. How they lie is the style sheet's.
- *
- * @returns {{element: Element, canvas: Element, step: (id: string) => Element, show: (statistics: object) => void}}
- */
-export function map() {
-  const boxes = new Map(STEPS.map((step) => [step.id, box(step)]));
-  const canvas = h("canvas", { "aria-hidden": "true" });
-  const element = h("div", { class: "map" },
-    SERVICES.map((service) => inLane(service, h("div", { class: "lane", "aria-hidden": "true" }, h("span", {}, service)))),
-    canvas,
-    h("ol", { "aria-label": "Order processing steps and their current rates" }, [...boxes.values()].map((it) => it.element)));
-  element.style.setProperty("--lanes", SERVICES.length);
-  element.style.setProperty("--columns", Math.max(...STEPS.map((step) => step.column)));
+export const currentLayout = () => (matchMedia("(max-width: 640px)").matches ? NARROW : WIDE);
 
-  return {
-    element,
-    canvas,
-    step: (id) => boxes.get(id).element,
-    show(statistics) {
-      const recent = statistics.recent(3);
-      boxes.forEach((it) => it.show(recent, statistics));
-    },
-  };
+/** @param stages the counts of the nodes at which orders wait, from GET /page/api/stages */
+export function sagaMap(counted, stages) {
+  const {size, nodes, edges} = currentLayout();
+  return h("svg", {class: "map", viewBox: `0 0 ${size.join(" ")}`, role: "group", "aria-label": "The order saga"},
+    h("marker", {id: "arrow", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 9, markerHeight: 9, markerUnits: "userSpaceOnUse", orient: "auto"},
+      h("path", {d: "M0 0L8 4L0 8z"})),
+    h("g", {"aria-hidden": "true"}, Object.entries(EDGES).map(([name, label]) => {
+      const [corners, x, y, anchor] = edges[name];
+      return [
+        h("path", {class: "edge", d: roundedPath(corners), "marker-end": "url(#arrow)"}),
+        anchor && h("text", {class: "note", x, y, "text-anchor": anchor}, label),
+      ];
+    })),
+    h("g", {id: "dots", "data-unmanaged": true}),
+    Object.entries(NODES).map(([id, node]) =>
+      box(id, nodes[id], node.waitsFor ? waiting(node, stages.find((it) => it.stage === id)) : passing(node, id, counted))));
 }
 
-function inLane(service, element) {
-  element.style.setProperty("--lane", SERVICES.indexOf(service) + 1);
-  return element;
+function waiting({title, waitsFor}, {orders, since}) {
+  const millis = orders > 0 ? Date.now() - Date.parse(since) : 0;
+  const isStuck = millis > STUCK_MILLIS;
+  return {title, count: orders, unit: "waiting", note: isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor, kind: isStuck ? "warn stuck" : "info"};
 }
 
-function box({ id, column, service, good, bad }) {
-  const well = h("span", { class: "rate" });
-  const badly = h("span", { class: "bad" });
-  const waits = h("span", { class: "waits" });
-  const element = h("li", { class: "step", id: `step-${id}` },
-    h("strong", {}, good[1]), h("span", { class: "unseen" }, ` at ${service}: `), well, badly, waits);
-  inLane(service, element).style.setProperty("--column", column);
+const passing = ({title, tone}, id, counted) =>
+  ({title, count: counted.total(id), unit: "", note: `${rate(counted.rate(id))} per second`, kind: `${tone} passing`});
 
-  function show(recent, statistics) {
-    const refused = bad ? recent.step(`${id}!`) : 0;
-    const { count: many, since } = statistics.waitingFor(id);
-    const millis = since === null ? 0 : Date.now() - since;
-    const isStuck = millis > PATIENCE;
-    setText(well, `${rate(recent.step(id))}/s`);
-    setText(badly, refused > 0 ? `${rate(refused)}/s ${bad[1]}` : "");
-    setText(waits, isStuck ? `${count(many, "order")} waiting, up to ${duration(Math.floor(millis / 1_000) * 1_000)}` : "");
-    element.classList.toggle("stuck", isStuck);
-  }
-
-  return { element, show };
+function box(id, [x, y, width = NODE_WIDTH], {title, count, unit, note, kind}) {
+  return h("svg:a", {class: `stage ${kind} ${count === 0 ? "idle" : ""}`, href: link("orders", {stage: id}), "data-stage": id},
+    h("g", {transform: `translate(${x - width / 2} ${y - NODE_HEIGHT / 2})`},
+      h("rect", {width, height: NODE_HEIGHT, rx: 10}),
+      h("text", {class: "name", x: 12, y: 21}, `${title} `),
+      h("text", {class: "value", x: 12, y: 44}, number(count), h("tspan", {class: "note"}, ` ${unit} `)),
+      h("text", {class: "note", x: 12, y: 61}, note)));
 }

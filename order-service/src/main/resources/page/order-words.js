@@ -1,14 +1,33 @@
-import { OPEN } from "./journey.js";
-import { because } from "./words.js";
+// An order's state and events in words.
+import {badge} from "./console/parts.js";
+import {stageOf} from "./journey.js";
+import {because} from "./words.js";
 
-const UNDONE = {
-  "credit release": "user-service to release the credit",
-  refund: "payment-service to refund the payment or confirm that nothing was charged",
-  "credit release and refund": "user-service to release the credit, and payment-service to refund the payment or confirm that nothing was charged",
+const UNDOING = "The cancellation is complete once any reserved credit is released and any payment is refunded.";
+const DONE = "If the order is cancelled, any payment is refunded and the credit is released.";
+
+const STAGES = {
+  PLACED: {state: "Unknown status", tone: "", next: "This status comes from a newer release. Reload the page to see its details."},
+  CREDIT: {
+    state: "Checking credit", tone: "info", waits: "user-service to reserve the credit",
+    next: "Once the credit is reserved, the payment is requested. If the reservation is refused or times out, the order is cancelled.",
+  },
+  PAYMENT: {
+    state: "Taking payment", tone: "info", waits: "payment-service to capture the payment",
+    next: "Once the payment is captured, the order is confirmed. If the payment is declined or times out, the order is cancelled.",
+  },
+  DELAYED: {state: "Payment delayed", tone: "warn"},
+  CONFIRMED: {state: "Confirmed", tone: "good", next: DONE},
+  FULFILLED: {state: "Fulfilled", tone: "good", next: "Only support can still cancel the order."},
+  RELEASE: {state: "Releasing credit", tone: "warn", next: UNDOING},
+  REFUND: {state: "Refund pending", tone: "warn", next: UNDOING},
+  SETTLED: {state: "Cancelled", tone: "bad", next: "Nothing is owed: any reserved credit is released and any payment is refunded."},
 };
 
-/** Whom a payment can wait for. */
-const DELAYED = {
+const REFUND = "payment-service to refund the payment or confirm that nothing was charged";
+
+/** Details by the API's `waitingFor`. */
+const WAITS = {
   customer: {
     state: "Waiting for the customer", waits: "the customer to authenticate, or to choose another card",
     next: "Once the customer pays, the order is confirmed. If the customer takes no action, the order is cancelled and nothing is charged.",
@@ -17,34 +36,45 @@ const DELAYED = {
     state: "Waiting for the bank", waits: "the customer's bank to settle the debit",
     next: "A debit takes several days to settle. The order is then confirmed and the customer receives an email.",
   },
+  "credit release": {waits: "user-service to release the credit"},
+  refund: {waits: REFUND},
+  "credit release and refund": {waits: `user-service to release the credit, and ${REFUND}`},
 };
 
-/**
- * An order's state for people: where it is, whom it waits for, what comes next. Pure.
- *
- * @param {{status: string, reason: ?string, settled: boolean, waitingFor: ?string, fulfilledAt: ?string}} order
- * @returns {{state: string, tone: string, waits: string, next: string}}
- */
-export function orderInWords({ status, reason, settled, waitingFor, fulfilledAt }) {
-  switch (status) {
-    case "CONFIRMED":
-      return {
-        state: fulfilledAt ? "Confirmed and fulfilled" : "Confirmed", tone: "good",
-        waits: "nothing",
-        next: "None. If the order is cancelled, the payment is refunded and the credit is released.",
-      };
-    case "CANCELLED":
-      return {
-        state: `Cancelled: ${because(reason)}`, tone: "bad",
-        waits: settled ? "nothing" : (UNDONE[waitingFor] ?? waitingFor),
-        next: settled ? "None. Any reserved credit is released and any payment is refunded." : "The cancellation is complete once any reserved credit is released and any payment is refunded.",
-      };
-    default: // open, or said by a newer release while this page is open
-      return { state: status, waits: "unknown", next: "This status comes from a newer release. Reload the page to see its details.", ...OPEN[status], ...DELAYED[waitingFor], tone: "info" };
-  }
+/** Returns {state, tone, next}, `waits` if the order waits, and `why` if it is cancelled. */
+export const orderInWords = (order) =>
+  ({...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], why: order.reason && `Cancelled: ${because(order.reason)}`});
+
+export function stageBadge(order) {
+  const {state, tone} = orderInWords(order);
+  return badge(state, tone);
 }
 
-const SPEAKERS = { order: "order-service", user: "user-service", payment: "payment-service", notification: "notification-service" };
+const EVENTS = {
+  "order.placed": ["Order placed", "info"],
+  "order.payment-requested": ["Payment requested", "info"],
+  "order.confirmed": ["Order confirmed", "good"],
+  "order.cancelled": ["Order cancelled", "bad"],
+  "order.fulfilled": ["Order fulfilled", "good"],
+  "order.free-confirmed": ["Free order confirmed", "good"],
+  "order.free-cancelled": ["Free order cancelled", "bad"],
+  "user.credit-reserved": ["Credit reserved", "info"],
+  "user.credit-refused": ["Credit refused", "bad"],
+  "user.credit-released": ["Credit released", ""],
+  "payment.captured": ["Payment captured", "info"],
+  "payment.declined": ["Payment declined", "bad"],
+  "payment.refunded": ["Payment refunded", ""],
+  "payment.action-required": ["Customer action required", "warn"],
+  "payment.settling": ["Waiting for the bank", "warn"],
+  "payment.refund-succeeded": ["Refund completed", ""],
+  "payment.refund-failed": ["Refund failed", "bad"],
+  "payment.refund-cancelled": ["Refund cancelled", "warn"],
+  "payment.disputed": ["Payment disputed", "bad"],
+  "payment.dispute-closed": ["Dispute closed", ""],
+};
 
-/** Who says events of that type. */
-export const speakerOf = (type) => SPEAKERS[type.split(".")[0]] ?? type.split(".")[0];
+/** Returns {title, tone, service} for an event type of any version. */
+export function eventInWords(type) {
+  const [title = type, tone = ""] = EVENTS[type.replace(/\.v\d+$/, "")] ?? [];
+  return {title, tone, service: `${type.split(".")[0]}-service`};
+}

@@ -1,152 +1,117 @@
-import { Problem } from "./api.js";
-import { ask } from "./dialog.js";
-import { h, setText } from "./dom.js";
-import { orderParts } from "./order-parts.js";
-import { orderView } from "./order-view.js";
-import { shortId } from "./words.js";
+// One order: its state and timeline, then what the other services know about it.
+import {api, Problem, tryGet} from "./api.js";
+import {partCard} from "./cards.js";
+import {ask} from "./console/dialog.js";
+import {h} from "./console/dom.js";
+import {absolute, duration, relative} from "./console/format.js";
+import {refresh} from "./console/live.js";
+import {button, card, facts, heading, mono, notice, table, timeline} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {customerCard, emailsCard, notesCard} from "./order-customer.js";
+import {paymentCard} from "./order-payment.js";
+import {eventInWords, orderInWords, stageBadge} from "./order-words.js";
+import {waterfall} from "./trace.js";
+import {clock, money, shortId} from "./words.js";
 
-const ID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/i;
+/** Several events of one order arrive within milliseconds. */
+const GATHER_MILLIS = 150;
 
-/** Several events come within a few milliseconds, and the services store what they say before they say it. */
-const TOGETHER_MILLIS = 150;
-
-/** One order, opened by #/orders/ID and kept as it is now. */
-export function mount(section, { api, feed, onSecond, say }) {
-  const heading = section.querySelector("h2");
-  const field = h("input", { id: "order-id", size: "38", autocomplete: "off", spellcheck: "false", placeholder: "Order ID", "aria-label": "Order ID" });
-  const open = h("form", { class: "row", id: "open-order", onsubmit: openTyped }, field, h("button", { type: "submit" }, "Open"));
-  const trouble = h("p", { class: "problem", role: "alert", hidden: true });
-  const hint = h("p", { class: "hint" }, "Select an order from the list above, or enter an order ID.");
-  const place = h("div", { id: "order-view" });
-  section.append(open, trouble, hint, place);
-
-  let id = null;
-  let view = null;
-  let timer = null;
-
-  async function openTyped(event) {
-    event.preventDefault();
-    try {
-      location.hash = `#/orders/${await wholeId(field.value)}`;
-    } catch (e) {
-      tell(e.message);
-    }
-  }
-
-  async function wholeId(typed) {
-    const whole = ID.exec(typed)?.[0];
-    if (whole) {
-      return whole.toLowerCase();
-    }
-    const end = /\b[0-9a-f]{8}\b/.exec(typed.toLowerCase())?.[0];
-    const found = end ? (await api.get(`/orders?q=${end}`)).items.filter((it) => it.id.endsWith(end)) : [];
-    if (found.length === 1) {
-      return found[0].id;
-    }
-    throw new Error(found.length === 0 ? `"${typed}" does not match an order. Enter the full order ID or its last eight characters.` : `Several order IDs end in ${end}. Use "Find an order" to list them.`);
-  }
-
-  function tell(text) {
-    setText(trouble, text);
-    trouble.hidden = text === "";
-  }
-
-  function follow() {
-    const wanted = /^#\/orders\/([0-9a-f-]{36})$/.exec(location.hash)?.[1];
-    if (!wanted) {
-      return;
-    }
-    id = wanted;
-    view = null;
-    hint.hidden = true;
-    setText(heading, `Order ${shortId(id)}`);
-    place.replaceChildren();
-    heading.focus({ preventScroll: true });
-    section.scrollIntoView({ block: "start" });
-    load();
-  }
+export function orderView({session, feed}, id) {
+  let timer;
+  const stopListening = feed.on((event) => {
+    if (event.correlationid !== id) return;
+    clearTimeout(timer);
+    timer = setTimeout(refresh, GATHER_MILLIS);
+  });
 
   async function load() {
-    timer = null;
-    const wanted = id;
-    try {
-      const order = await api.get(`/orders/${wanted}`);
-      const [events, payments, notifications, user, notes] = await Promise.all([
-        part(`/orders/${wanted}/events?limit=100`), part(`/payments?orderId=${wanted}`), part(`/notifications?orderId=${wanted}`),
-        part(`/users/${order.userId}`), part(`/users/${order.userId}/notes`),
-      ]);
-      if (wanted === id) {
-        tell("");
-        show({ order, events, payments, notifications, user, notes });
-      }
-    } catch (e) {
-      if (!(e instanceof Problem)) {
-        throw e;
-      }
-      tell(e.status === 404 ? `Order ${wanted} does not exist or belongs to another customer.` : e.message);
-    }
+    const order = await api.get(`/orders/${id}`).catch((problem) => {
+      throw [400, 404].includes(problem.status) ? new Problem(`Order ${id} does not exist or belongs to another customer.`, {status: 404}) : problem;
+    });
+    const timelineRead = tryGet(`/orders/${id}/events?limit=200`);
+    const [events, payments, emails, user, notes, trace] = await Promise.all([
+      timelineRead,
+      tryGet(`/payments?orderId=${id}`),
+      tryGet(`/notifications?orderId=${id}`),
+      tryGet(`/users/${order.userId}`),
+      session.isStaff && tryGet(`/users/${order.userId}/notes`),
+      session.isOperator && timelineRead.then(({data}) => data?.items[0] && tryGet(`/traces/${data.items[0].traceId}`)),
+    ]);
+    return {order, events, payments, emails, user, notes, trace};
   }
 
-  /** What another service tells of it: if it does not answer, the rest is shown all the same. */
-  async function part(path) {
-    try {
-      const answer = await api.get(path);
-      return { items: answer.items ?? [answer], trouble: null };
-    } catch (e) {
-      return { items: [], trouble: e.message };
-    }
-  }
+  const render = ({order, events, payments, emails, user, notes, trace}) => [
+    heading(`Order ${shortId(id)}`, {
+      back: {label: "Orders", href: link("orders")},
+      status: stageBadge(order),
+      about: `${money(order.total)} · placed ${absolute(order.placedAt)}`,
+      actions: actions(order, session),
+    }),
+    state(order),
+    h("div", {class: "columns"},
+      h("div", {class: "stack"},
+        partCard("Timeline", events, ({items}) => eventTimeline(items, session)),
+        card("Items", [itemTable(order), facts([
+          ["Payment method", mono(order.paymentMethod)],
+          ["Delivery country", order.deliveryCountry === "ZZ" ? null : order.deliveryCountry],
+          ["Order ID", mono(order.id)],
+          ["User ID", mono(order.userId)],
+        ])])),
+      h("div", {class: "stack"},
+        customerCard(user), paymentCard(payments, order, session), emailsCard(emails, session), notes && notesCard(notes, order))),
+    trace && partCard("Trace", trace, waterfall, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
+  ];
 
-  function show(all) {
-    if (!view) {
-      view = orderView({ onCancel: cancel, partsOf: orderParts({ api, say }, load) });
-      place.replaceChildren(view.element);
-    }
-    // Drawing the same again would take the focus away.
-    if (view.shown !== JSON.stringify(all)) {
-      view.shown = JSON.stringify(all);
-      view.show(all);
-    }
-  }
-
-  async function cancel() {
-    const title = `Cancel order ${shortId(id)}?`;
-    const text = "Any payment is refunded and the credit is released. A cancellation cannot be undone.";
-    if ((await ask({ title, text, action: "Cancel the order" })) === null) {
-      return;
-    }
-    try {
-      await api.post(`/orders/${id}/cancel`);
-      say(`Order ${shortId(id)} is cancelled. Any reserved credit will be released and any payment refunded.`);
-      await load();
-    } catch (e) {
-      say(e.message, true);
-    }
-  }
-
-  feed.on((event) => {
-    if (event.correlationid === id && timer === null) {
-      timer = setTimeout(load, TOGETHER_MILLIS);
-    }
-  });
-  feed.onState(({ name }) => {
-    if (name === "connected" && id) {
-      load();
-    }
-  });
-  onSecond(async (second) => {
-    view?.tick();
-    // No event tells of further mails, or of notes.
-    if (view && second % 5 === 0) {
-      await load();
-    }
-  });
-  addEventListener("hashchange", follow);
-  // A link to the order that is open changes no hash.
-  addEventListener("click", ({ target }) => {
-    if (target.closest("a")?.href === location.href) {
-      follow();
-    }
-  });
-  follow();
+  return {title: `Order ${shortId(id)}`, load, render, close: stopListening};
 }
+
+function state(order) {
+  const {state: name, tone, why, waits, next} = orderInWords(order);
+  const deadline = order.deadline && (Date.parse(order.deadline) > Date.now()
+    ? `The deadline is ${clock(order.deadline)}, ${relative(order.deadline)}.`
+    : "The deadline has passed, so the order is about to be cancelled.");
+  return h("div", {id: "order-state"}, notice(tone || "info",
+    h("strong", null, [why, waits && `Waiting for ${waits}`].filter(Boolean).join(". ") || name), h("p", null, next, " ", deadline)));
+}
+
+function actions(order, {isStaff, isOperator}) {
+  const post = (action) => () => api.post(`/orders/${order.id}/${action}`);
+  return [
+    isStaff && !order.settled && button("Resend request", () => ask({
+      title: "Resend the pending request?",
+      text: "The service that the order waits for receives the request again. This is safe to repeat.",
+      confirm: "Resend request",
+      perform: post("resend"),
+    })),
+    isOperator && order.status === "CONFIRMED" && !order.fulfilledAt && button("Mark as fulfilled", () => ask({
+      title: "Mark the order as fulfilled?",
+      text: "The customer can no longer cancel it. Support still can.",
+      confirm: "Mark as fulfilled",
+      perform: post("fulfill"),
+    })),
+    order.status !== "CANCELLED" && (isStaff || !order.fulfilledAt) && button("Cancel order", () => ask({
+      title: `Cancel order ${shortId(order.id)}?`,
+      text: "Any payment is refunded and the credit is released. A cancellation cannot be undone.",
+      confirm: "Cancel order",
+      dismiss: "Keep order",
+      danger: true,
+      perform: post("cancel"),
+    }), "danger"),
+  ];
+}
+
+const eventTimeline = (events, {isStaff}) => timeline(events.map(({type, handledAt}, index) => {
+  const {title, tone, service} = eventInWords(type);
+  const elapsed = Date.parse(handledAt) - Date.parse(events[0].handledAt);
+  return {
+    title, tone,
+    text: isStaff && [service, " · ", type],
+    aside: h("time", {datetime: handledAt, title: absolute(handledAt)}, index === 0 ? clock(handledAt) : `+${duration(elapsed)}`),
+  };
+}));
+
+const itemTable = ({items}) => h("div", {class: "pairs"}, table([
+  {title: "Item", cell: (it) => it.sku},
+  {title: "Quantity", kind: "number", cell: (it) => it.quantity},
+  {title: "Unit price", kind: "number", cell: (it) => money(it.unitPrice)},
+], items, (it) => it.sku));

@@ -1,134 +1,98 @@
-// The frame: it connects, says what goes wrong, and gives each section to the module that its data-panel names.
-//
-// A panel is a module with `export function mount(section, context)`; it appends to its section, below the heading that is there.
-// context = {
-//   api       get, post, put, delete, ask: see api.js; they throw a Problem whose message is in words
-//   feed      on, onState, state: see feed.js; one connection for all
-//   onSecond  (listener) => …: calls it with 0 at first, then each second while the page is seen with 1, 2, 3, …; not while it is
-//             still busy with the one before. Ask once in a while: `if (second % 5 === 0)`
-//   alarm     (section, text) => …: stands on top as long as it is so, and leads to the section of that id; "" when it is over
-//   say       (text, isProblem = false) => …: tells it politely, for a while
-// }
+// Finds out who the user is, and shows the views that the user's role allows.
+import {accountButton, signInView} from "./account.js";
+import {api} from "./api.js";
+import {deadLettersView} from "./console/dead-letters.js";
+import {h, patch} from "./console/dom.js";
+import {card, empty, heading, mono} from "./console/parts.js";
+import {currentLocation, link, showNavigation, showView, startRouting} from "./console/shell.js";
+import {deadLetterSource} from "./dead-letters.js";
+import {openFeed} from "./feed.js";
+import {liveView} from "./live.js";
+import {orderView} from "./order.js";
+import {ordersView} from "./orders.js";
+import {servicesView} from "./services.js";
+import {statistics} from "./statistics.js";
+import {alerts, counts, watchStatus} from "./status.js";
+import {traceView} from "./trace.js";
+import {waitingView} from "./waiting.js";
 
-import { api } from "./api.js";
-import { h, setText } from "./dom.js";
-import { openFeed } from "./feed.js";
-import * as identity from "./identity.js";
-import { clock } from "./words.js";
+const everyone = () => true;
+const staff = (session) => session.isStaff;
+const operators = (session) => session.isOperator;
 
-const NOTICE_MILLIS = 10_000;
-const $ = (id) => document.getElementById(id);
+/** `create(context, id)` returns the view; the id is the part of the path after the slash. */
+const VIEWS = [
+  {path: "live", label: "Live", icon: "pulse", allows: everyone, create: liveView},
+  {path: "orders", label: "Orders", icon: "box", allows: everyone, create: (context, id) => (id ? orderView(context, id) : ordersView(context))},
+  {path: "waiting", label: "Waiting", icon: "clock", allows: staff, create: waitingView},
+  {path: "services", label: "Services", icon: "server", allows: operators, create: servicesView},
+  {path: "dead-letters", label: "Dead letters", icon: "letter", allows: operators, create: deadLetters},
+  {path: "traces", under: "orders", allows: operators, create: traceView},
+];
 
-function say(text, isProblem = false) {
-  const notice = h("p", { class: isProblem ? "notice problem" : "notice" }, text,
-    h("button", { type: "button", class: "plain", "aria-label": "Dismiss", onclick: () => notice.remove() }, "×"));
-  $("notices").replaceChildren(notice);
-  setTimeout(() => notice.remove(), NOTICE_MILLIS);
-}
-
-const alarms = new Map();
-
-function alarm(section, text) {
-  if ((alarms.get(section) ?? "") !== text) {
-    alarms.set(section, text);
-    $("alarms").replaceChildren(...[...alarms].filter(([, it]) => it !== "").map(([id, it]) => h("a", { href: `#${id}` }, it)));
-  }
-}
-
-const everySecond = [];
-let second = 0;
-
-function onSecond(listener) {
-  let underWay = false;
-  const call = async () => {
-    if (underWay) {
-      return;
-    }
-    underWay = true;
-    try {
-      await listener(second);
-    } catch (e) {
-      say(e.message, true);
-      reportError(e);
-    } finally {
-      underWay = false;
-    }
-  };
-  everySecond.push(call);
-  call();
-}
-
-setInterval(() => {
-  if (!document.hidden) {
-    second++;
-    everySecond.forEach((call) => call());
-  }
-}, 1_000);
-
-const feed = openFeed();
-
-const CONNECTION = {
-  connecting: ({ since }) => `Connecting since ${clock(since)}…`,
-  connected: ({ since }) => `Live since ${clock(since)}`,
-  waiting: ({ since }) => `Reconnecting since ${clock(since)}…`,
-  refused: ({ problem }) => problem.message,
-  hidden: () => "Paused while the tab is hidden",
+/** Links such as #queues lead to the view that has that content. Any other leads to Live. */
+const ANCHORS = {
+  "#find": "orders", "#order": "orders", "#trace": "orders", "#waiting": "waiting",
+  "#services": "services", "#queues": "services", "#provider": "services", "#dead-letters": "dead-letters",
 };
 
-let told = "";
-
-feed.onState((state) => {
-  const { name, since, problem } = state;
-  $("connection").dataset.state = name;
-  setText($("connection"), CONNECTION[name](state));
-  if (name === "refused") {
-    $("identity").open = true;
-  }
-  // The same once for each break, however often it is tried again.
-  if (name === "waiting" && problem && told !== `${since} ${problem.message}`) {
-    told = `${since} ${problem.message}`;
-    say(problem.message, true);
-  }
-});
-
-function showIdentity() {
-  const claims = identity.claims();
-  document.body.dataset.role = claims?.role ?? "";
-  const who = claims === null ? "set" : `${claims.role} until ${clock(claims.until)}`;
-  setText($("identity-summary"), identity.token() === "" ? "Token: none" : `Token: ${who}`);
+function deadLetters({parameters, status}) {
+  return deadLettersView(deadLetterSource(api, async () => (await status.known()).services.filter((it) => !it.foreign).map((it) => it.name)), {
+    parameters,
+    href: (changed) => link("dead-letters", changed),
+    mayChange: true,
+    correlation: (id) => h("a", {href: link(`orders/${encodeURIComponent(id)}`)}, mono(id)),
+  });
 }
 
-$("token-form").addEventListener("submit", (event) => {
-  event.preventDefault();
-  identity.use($("token").value);
-  $("token").value = "";
-  $("identity").open = false;
-});
-$("token-forget").addEventListener("click", () => identity.use(""));
-identity.onChange(showIdentity);
-showIdentity();
+const forbidden = {
+  title: "No access",
+  load: async () => {},
+  render: () => [heading("No access"), card(null, empty("Your role cannot open this view", "Sign in with another token, or choose a view from the menu.", "lock"))],
+};
 
-$("theme").value = document.documentElement.dataset.theme ?? "";
-$("theme").addEventListener("change", ({ target }) => {
-  if (target.value === "") {
-    localStorage.removeItem("warren.theme");
-    delete document.documentElement.dataset.theme;
-  } else {
-    localStorage.setItem("warren.theme", target.value);
-    document.documentElement.dataset.theme = target.value;
-  }
-  dispatchEvent(new Event("themechange"));
-});
+/** Is the view until the session is known, so that a failure is shown and retried like any other. */
+const connecting = {
+  title: "Warren",
+  async load() {
+    try {
+      const session = await api.get("/page/api/session");
+      start({...session, isOperator: session.role === "operator", isStaff: session.role !== "customer"});
+    } catch (problem) {
+      if (problem.status !== 401 && problem.status !== 403) throw problem;
+      showView(signInView(problem), "Warren");
+    }
+  },
+};
 
-/** A panel that cannot be shown says so, and the others are none the worse. */
-async function mount(section) {
-  try {
-    const panel = await import(`./${section.dataset.panel}.js`);
-    await panel.mount(section, { api, feed, onSecond, alarm, say });
-  } catch (e) {
-    section.append(h("p", { class: "problem" }, `This section failed to load: ${e.message}`));
-    reportError(e);
+function start(session) {
+  const feed = openFeed();
+  const counted = statistics();
+  const status = watchStatus(session, showFrame);
+  let current;
+
+  function showFrame() {
+    const count = counts(status.latest());
+    showNavigation(VIEWS.filter((it) => it.label && it.allows(session)).map((it) => ({...it, count: count[it.path]})), current.under ?? current.path);
+    patch(document.getElementById("alerts"), alerts(status.latest()));
   }
+
+  startRouting(() => {
+    if (ANCHORS[location.hash]) history.replaceState(null, "", link(ANCHORS[location.hash]));
+    const {path, parameters} = currentLocation();
+    const [name, id] = path.split("/").map(encodeURIComponent);
+    current = VIEWS.find((it) => it.path === name) ?? VIEWS[0];
+    showFrame();
+    showView(current.allows(session) ? current.create({session, parameters, feed, counted, status}, id) : forbidden, "Warren");
+  });
+  patch(document.getElementById("account"), accountButton(session));
+
+  feed.on(counted.add);
+  feed.onState(({name, problem, isNew}) => {
+    if (isNew) counted.restart();
+    if (name === "refused") showView(signInView(problem), "Warren");
+  });
+  setInterval(() => document.hidden || counted.endSecond(), 1000);
 }
 
-document.querySelectorAll("section[data-panel]").forEach(mount);
+showView(connecting, "Warren");

@@ -1,7 +1,7 @@
-// The dead letters of the tour's own orders, at user-service. Whatever else lies there is neither counted nor touched.
+// The dead letters of the tour's own orders, at order-service. Whatever else lies there is neither counted nor touched.
 
-const LETTERS = "/services/user-service/dead-letters";
-const TYPE = "order.cancelled.v1";
+const LETTERS = "/services/order-service/dead-letters";
+const TYPE = "user.credit-released.v1";
 const LOOK_MILLIS = 500;
 
 /**
@@ -66,7 +66,7 @@ async function answered(api, id) {
 /** The sender's mistake: an amount is a number, and must be text. */
 function mended(body) {
   const data = JSON.parse(body);
-  return typeof data.total?.amount === "number" ? JSON.stringify({ ...data, total: { ...data.total, amount: data.total.amount.toFixed(2) } }) : body;
+  return typeof data.amount?.amount === "number" ? JSON.stringify({ ...data, amount: { ...data.amount, amount: data.amount.amount.toFixed(2) } }) : body;
 }
 
 const whole = (api, letters) => Promise.all(letters.map(({ id }) => api.get(`${LETTERS}/${id}`)));

@@ -1,10 +1,11 @@
-// The tour: what is done in each step, and what must be seen before it goes on. `./warren tour` goes the same way in a terminal.
+// The steps of the guided tour. `./warren tour` takes the same steps in a terminal.
 //
-// A step is {title, text, look: [[anchor, words]], act?: {label, run(api, state)}, seen(api, state)}. `run` returns what is to be
-// remembered; `seen` returns [{text, holds}]; a step is over when all of them hold. `command(state)` is what a terminal is needed for.
+// A step is {title, text, look?: {path, label}, act?: {label, run(api, state)}, seen(api, state)}. `run` returns what the tour
+// must remember. `seen` returns [{text, holds}], and the step is done when all of them hold.
 
+import {plural} from "./console/format.js";
 import * as letters from "./tour-letters.js";
-import { clock, count } from "./words.js";
+import {clock} from "./words.js";
 
 const ORDERS = 3;
 const PROVIDER = "/simulated-provider";
@@ -46,14 +47,14 @@ async function books(api, { user, waiting }) {
   const kept = sum(payments.filter((it) => it.status === "CAPTURED").map((it) => cents(it.amount)));
   return [
     { text: `Credit: ${inEuros(reserved)} reserved + ${inEuros(available)} available = ${inEuros(limit)}, the limit`, holds: reserved + available === limit },
-    { text: `Credit: ${inEuros(reserved)} reserved = ${inEuros(sold)} of ${count(confirmed.length, "confirmed order")}`, holds: reserved === sold },
+    { text: `Credit: ${inEuros(reserved)} reserved = ${inEuros(sold)} of ${plural(confirmed.length, "confirmed order")}`, holds: reserved === sold },
     { text: `Money: ${inEuros(kept)} captured and not refunded = ${inEuros(sold)} of confirmed orders`, holds: kept === sold },
-    { text: `${count(items.filter((it) => !it.settled).length, "order")} not settled`, holds: items.every((it) => it.settled) },
-    { text: `${count(left, "dead letter")} from this tour still parked`, holds: left === 0 },
+    { text: `${plural(items.filter((it) => !it.settled).length, "order")} not settled`, holds: items.every((it) => it.settled) },
+    { text: `${plural(left, "dead letter")} from this tour still parked`, holds: left === 0 },
   ];
 }
 
-/** Whoever leaves between "Break it" and "Repair it" gets the provider back. */
+/** Ends the simulated outage if the tour is left while it lasts. */
 export async function tidyUp(api, { step }) {
   if (step >= 1 && step <= 5) {
     // 404: a real provider has no switches.
@@ -68,7 +69,6 @@ export const STEPS = [
   {
     title: "Place successful orders",
     text: "A customer with 1000.00 EUR of credit places three orders. For each order, the services reserve credit, capture the payment, confirm the order and send an email.",
-    look: [["#flow", "the live orders"]],
     act: {
       label: "Place three orders",
       run: async (api) => {
@@ -81,9 +81,9 @@ export const STEPS = [
   {
     title: "Simulate a payment provider outage",
     text: "The provider becomes unavailable, and the customer places three more orders. The orders are still accepted and wait for their payment.",
-    look: [["#provider", "the provider settings"], ["#services", "the health of payment-service"]],
+    look: { path: "services", label: "Services" },
     act: {
-      label: "Stop the provider and place three orders",
+      label: "Stop the provider and order",
       run: async (api, { user }) => {
         await api.put(PROVIDER, { outage: true });
         return { waiting: await place(api, user) };
@@ -97,7 +97,6 @@ export const STEPS = [
   {
     title: "Cancel the waiting orders",
     text: "Each order has a deadline and is cancelled automatically when it passes. The services then compensate: they release the credit and refund any payment. A cancellation by the customer has the same effect.",
-    look: [["#order", "the order details, which show what an order is waiting for and its deadline"]],
     act: {
       label: "Cancel the three orders",
       run: async (api, { waiting }) => {
@@ -106,7 +105,8 @@ export const STEPS = [
       },
     },
     seen: async (api, { user, waiting }) => {
-      const cancelled = await orders(api, waiting, "are cancelled", (it) => it.status === "CANCELLED");
+      const cancelled = await orders(api, waiting, "are cancelled and have their credit released",
+        (it) => it.status === "CANCELLED" && !it.waitingFor?.includes("credit release"));
       const deadline = cancelled.all.find((it) => it.deadline)?.deadline;
       const { credit } = await api.get(`/users/${user}`);
       return [
@@ -117,20 +117,25 @@ export const STEPS = [
   },
   {
     title: "Publish malformed messages",
-    text: "Publish copies of three messages in which the amount is a number instead of a string. They cannot be parsed and become dead letters. This page cannot publish to the broker, so run this command in a terminal:",
-    command: ({ user }) => `./warren tour --damage --user ${user}`,
-    look: [["#dead-letters", "the dead letters and their failure reasons"]],
-    skip: { label: "Skip the dead letters", to: 5 },
+    text: "The tour publishes copies of three messages in which the amount is a number instead of a string. They cannot be parsed and become dead letters.",
+    look: { path: "dead-letters", label: "Dead letters" },
+    act: {
+      label: "Publish three messages",
+      run: async (api, { waiting }) => {
+        await Promise.all(waiting.map((id) => api.post(`/page/api/tour/malformed-message?orderId=${id}`)));
+        return {};
+      },
+    },
     seen: async (api, { waiting }) => {
       const own = await letters.own(api, waiting);
       const n = letters.ordersOf(own);
-      return [{ text: `${n} of ${ORDERS} malformed messages are dead letters in user-service${own[0] ? `: ${own[0].reason}` : ""}`, holds: n === ORDERS }];
+      return [{ text: `${n} of ${ORDERS} malformed messages are dead letters in order-service${own[0] ? `: ${own[0].reason}` : ""}`, holds: n === ORDERS }];
     },
   },
   {
     title: "Redrive without a fix",
     text: "One dead letter, the canary, is redriven first. The others follow only if it is handled. The messages are still malformed, so the canary fails and the redrive stops after one attempt.",
-    look: [["#dead-letters", "the dead letters, where “Redrive all” also starts with a canary"]],
+    look: { path: "dead-letters", label: "Dead letters" },
     act: { label: "Redrive the dead letters", run: sendBack },
     seen: async (api, { waiting, sentBack }) => {
       const all = await letters.own(api, waiting);
@@ -144,7 +149,7 @@ export const STEPS = [
   {
     title: "Restore the provider and fix the messages",
     text: "The provider becomes available again. Pending calls are retried with the same idempotency key, so no customer is charged twice. The next retry can take as long as the outage lasted, up to 30 seconds. This step also edits the dead letters so that their amounts are strings.",
-    look: [["#provider", "the provider"], ["#dead-letters", "the audit log of a dead letter"]],
+    look: { path: "services", label: "Services" },
     act: {
       label: "Restore and fix",
       run: async (api, { waiting }) => {
@@ -158,20 +163,20 @@ export const STEPS = [
       return [
         await provider(api, false),
         await orders(api, waiting, "are settled, with no replies outstanding", (it) => it.settled),
-        { text: left === 0 ? "No malformed messages remain" : `${count(left, "message")} still malformed`, holds: left === 0 },
+        { text: left === 0 ? "No malformed messages remain" : `${plural(left, "message")} still malformed`, holds: left === 0 },
       ];
     },
   },
   {
     title: "Redrive the fixed messages",
     text: "This time the canary is handled, and the other dead letters follow. They are copies of messages that were already handled, so handling them again changes nothing.",
-    look: [["#dead-letters", "the dead letters"]],
+    look: { path: "dead-letters", label: "Dead letters" },
     act: { label: "Redrive the dead letters", run: sendBack },
     seen: async (api, { waiting }) => {
       const all = await letters.own(api, waiting);
       const handled = all.filter(letters.isHandled).length;
-      return [{ text: all.length === 0 ? "No malformed messages were published, so there is nothing to redrive" : `${handled} of ${all.length} handled`, holds: letters.open(all).length === 0 }];
+      return [{ text: `${handled} of ${all.length} handled`, holds: letters.open(all).length === 0 }];
     },
   },
-  { title: "Verify the balances", text: "After the outage, the cancellations and the malformed messages, no credit or money is lost and no customer was charged twice.", look: [], seen: books },
+  { title: "Verify the balances", text: "After the outage, the cancellations and the malformed messages, no credit or money is lost and no customer was charged twice.", seen: books },
 ];

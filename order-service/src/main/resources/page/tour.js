@@ -1,108 +1,93 @@
-// The guided tour: one step after the other, each over when what it shows was seen. It is left and resumed at will.
+// The card that leads through the guided tour. The tour's state survives a reload.
+import {api} from "./api.js";
+import {h} from "./console/dom.js";
+import {icon} from "./console/icons.js";
+import {refresh} from "./console/live.js";
+import {button, card, notice} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {STEPS, tidyUp} from "./tour-steps.js";
 
-import { h, setText } from "./dom.js";
-import { every } from "./polling.js";
-import { STEPS, tidyUp } from "./tour-steps.js";
+const KEY = "warren.guided-tour";
+const NOT_STARTED = {step: -1};
 
-const KEY = "warren.tour";
-const START = { step: -1 };
+export function guidedTour() {
+  let state = JSON.parse(localStorage.getItem(KEY)) ?? NOT_STARTED;
+  let checks = [];
+  let isChecking = false;
+  let isActing = false;
+  let failure = null;
+  const isDone = () => checks.length > 0 && checks.every((it) => it.holds);
 
-const remembered = () => {
-  try {
-    return { ...START, ...JSON.parse(localStorage.getItem(KEY)) };
-  } catch {
-    return START;
-  }
-};
-
-export function mount(section, { api, onSecond, say }) {
-  let state = remembered();
-  let isOver = false;
-  const list = h("ol", { id: "tour-steps", class: "steps" }, STEPS.map(({ title }) => h("li", {}, title)));
-  const stage = h("div", { id: "tour-stage" });
-  section.append(h("p", { class: "hint" }, "This ten-minute tour shows in eight steps how the system handles a payment provider outage and malformed messages. It causes these failures, so run it only on a test system."), stage, list);
-
-  function remember(changes) {
-    state = { ...state, ...changes };
+  function save(next) {
+    state = next;
     localStorage.setItem(KEY, JSON.stringify(state));
+    checks = [];
+    failure = null;
   }
 
   function go(step) {
-    remember({ step });
-    show();
-    stage.querySelector("h3").focus();
+    save({...state, step});
+    refresh();
+    document.getElementById("tour").focus();
   }
 
-  function leave() {
-    tidyUp(api, state).catch((problem) => say(`The simulated provider outage may still be active: ${problem.message}`, true));
-    state = START;
-    localStorage.removeItem(KEY);
-    show();
+  async function attempt(action) {
+    const before = state;
+    isActing = true;
+    refresh();
+    try {
+      const next = await action();
+      // The user may have left the tour meanwhile.
+      if (state === before || next === NOT_STARTED) save(next);
+    } catch (problem) {
+      failure = problem.message;
+    }
+    isActing = false;
+    refresh();
   }
 
-  const button = (text, onclick, attributes = {}) => h("button", { type: "button", onclick, ...attributes }, text);
+  const leave = () => attempt(() => tidyUp(api, state).then(() => NOT_STARTED));
 
-  function show() {
-    isOver = false;
-    [...list.children].forEach((it, at) => {
-      it.toggleAttribute("data-done", at < state.step);
-      at === state.step ? it.setAttribute("aria-current", "step") : it.removeAttribute("aria-current");
-    });
-    const step = STEPS[state.step];
-    stage.replaceChildren(...(step ? ofStep(step) : [button("Start the tour", () => go(0), { class: "primary" })]));
-    look();
+  /** A step that is done is not checked again, so that its result stays readable. */
+  async function check() {
+    const checked = state;
+    if (!STEPS[state.step] || isDone() || isChecking) return;
+    isChecking = true;
+    const result = await STEPS[state.step].seen(api, state).catch((problem) => [{text: problem.message, holds: false}]);
+    isChecking = false;
+    if (state !== checked) return;
+    checks = result;
+    if (isDone()) refresh();
   }
 
-  function ofStep({ title, text, look, act, command, skip }) {
+  const introduction = () => [
+    h("p", {class: "muted"}, "Cause an outage and malformed messages, and watch the system recover. Use a test system."),
+    h("div", {class: "buttons-row"}, button("Start the tour", () => go(0))),
+  ];
+
+  function stepContent({title, text, look, act}) {
     const isLast = state.step === STEPS.length - 1;
+    const action = (label, onclick, isEnabled) =>
+      h("button", {type: "button", "data-key": label, class: isEnabled && "primary", disabled: !isEnabled, onclick}, label);
     return [
-      h("h3", { tabindex: "-1" }, `${state.step + 1} of ${STEPS.length}: ${title}`),
-      h("p", {}, text),
-      ...(command ? [h("p", {}, h("code", {}, command(state)))] : []),
-      ...(look.length > 0 ? [h("p", {}, "See ", look.flatMap(([anchor, words], at) => [at > 0 ? " and " : null, h("a", { href: anchor }, words)]), ".")] : []),
-      h("div", { role: "status" }, h("ul", { id: "tour-seen", class: "seen" })),
-      h("p", { class: "row" },
-        act ? button(act.label, (event) => run(act, event.target), { id: "tour-act", class: "primary" }) : null,
-        isLast ? button("End the tour", leave, { id: "tour-next" }) : button("Next step", () => go(state.step + 1), { id: "tour-next", disabled: true }),
-        skip ? button(skip.label, () => go(skip.to)) : null,
-        isLast ? null : button("Leave the tour", leave)),
+      h("progress", {max: STEPS.length, value: state.step + 1, "aria-label": "Progress of the tour"}),
+      h("h3", null, `${state.step + 1} of ${STEPS.length}: ${title}`),
+      h("p", {class: "muted"}, text, look && [" See ", h("a", {href: link(look.path)}, look.label), "."]),
+      h("div", {role: "status"}, h("ul", {class: "checks"}, checks.map(({text: result, holds}) =>
+        h("li", {class: holds && "good"}, icon(holds ? "check" : "clock"), h("span", {class: "hidden"}, holds ? "Done: " : "Not yet: "), result)))),
+      failure && notice("bad", failure),
+      h("div", {class: "buttons-row"},
+        act && !isDone()
+          ? action(act.label, () => attempt(async () => ({...state, ...await act.run(api, state)})), !isActing)
+          : action(isLast ? "End the tour" : "Next step", isLast ? leave : () => go(state.step + 1), isDone())),
     ];
   }
 
-  async function run(act, button) {
-    button.disabled = true;
-    try {
-      remember(await act.run(api, state));
-    } catch (problem) {
-      say(problem.message, true);
-    } finally {
-      button.disabled = false;
-    }
-    isOver = false;
-    await look();
-  }
-
-  /** What is seen is kept, so that it may be read after it has passed. */
-  async function look() {
-    const step = STEPS[state.step];
-    if (!step || isOver) {
-      return;
-    }
-    const seen = await step.seen(api, state).catch((problem) => [{ text: problem.message, holds: false }]);
-    if (STEPS[state.step] !== step) {
-      return;
-    }
-    isOver = seen.every((it) => it.holds);
-    const lines = stage.querySelector("#tour-seen");
-    [...lines.children].slice(seen.length).forEach((it) => it.remove());
-    seen.forEach(({ text, holds }, at) => {
-      const line = lines.children[at] ?? lines.appendChild(h("li"));
-      line.dataset.holds = holds;
-      setText(line, `${holds ? "✓" : "…"} ${text}`);
-    });
-    stage.querySelector("#tour-next").disabled = !isOver;
-  }
-
-  every(1, onSecond, look);
-  show();
+  return {
+    check,
+    isRunning: () => state.step >= 0,
+    card: () => card("Guided tour",
+      h("div", {id: "tour", class: "tour", tabindex: -1}, STEPS[state.step] ? stepContent(STEPS[state.step]) : introduction()),
+      state.step >= 0 && button("Leave the tour", leave)),
+  };
 }

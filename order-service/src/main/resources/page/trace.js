@@ -1,102 +1,69 @@
-// Where the time of one request or order went: #/traces/ID.
-//
-// GET /traces/{traceId} answers {traceId, spans: [{spanId, parentSpanId, service, name, startedAt, micros, isError, attributes}], missing: [{service, reason}, …]};
-// startedAt in RFC 3339, micros how long it took, missing who did not answer in time.
+// A trace as a waterfall: each span below its parent, on a common time axis, in the colour of its service.
+import {api} from "./api.js";
+import {h} from "./console/dom.js";
+import {duration, plural} from "./console/format.js";
+import {badge, card, empty, heading, notice} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {SERVICES} from "./journey.js";
 
-import { h, setText, table } from "./dom.js";
+const MAX_INDENT = 12;
 
-const AGAIN_SECONDS = 3;
+export const traceView = (context, id) => ({
+  title: "Trace",
+  load: () => api.get(`/traces/${id}`),
+  render: (trace) => [heading("Trace", {back: {label: "Orders", href: link("orders")}, about: id}), card(null, waterfall(trace))],
+});
 
-export function mount(section, { api, onSecond }) {
-  const heading = section.querySelector("h2");
-  const place = h("div", { id: "trace-view" });
-  section.append(place);
-  let id = null;
-  let shown = null;
+/** Returns a warning that names the services that did not respond, or null. */
+export const missingInWords = (missing) => (missing.length === 0 ? null
+  : `The trace may be incomplete because these services did not respond: ${[...new Set(missing.map((it) => it.service))].join(", ")}.`);
 
-  function follow() {
-    id = /^#\/traces\/([0-9a-f]{32})$/.exec(location.hash)?.[1] ?? null;
-    section.hidden = id === null;
-    if (id) {
-      shown = null;
-      setText(heading, `Trace ${id}`);
-      place.replaceChildren();
-      section.scrollIntoView({ block: "start" });
-      heading.focus({ preventScroll: true });
-      load();
-    }
-  }
-
-  async function load() {
-    const wanted = id;
-    try {
-      const trace = await api.get(`/traces/${wanted}`);
-      const known = `${trace.spans.length} ${silenceInWords(trace.missing)}`;
-      if (wanted === id && known !== shown) {
-        shown = known;
-        place.replaceChildren(...view(trace));
-      }
-    } catch (e) {
-      shown = null;
-      place.replaceChildren(h("p", { class: "problem" }, e.message));
-    }
-  }
-
-  // An order goes on while one looks at it.
-  onSecond((second) => (id && second % AGAIN_SECONDS === 0 ? load() : null));
-  addEventListener("hashchange", follow);
-  follow();
+/** Returns up to five round times from 0 up to a length. */
+export function ticks(millis) {
+  const power = 10 ** Math.floor(Math.log10(millis / 4));
+  const step = power * [1, 2, 5, 10].find((factor) => millis / (factor * power) < 5);
+  return Array.from({length: Math.floor(millis / step) + 1}, (_, index) => index * step);
 }
 
-function view({ spans, missing }) {
-  const silence = silenceInWords(missing);
-  return [
-    silence ? h("p", { class: "problem" }, silence) : "",
-    ...(spans.length === 0 ? [h("p", {}, NOTHING)] : steps(spans)),
-  ];
+export function waterfall({spans, missing}) {
+  const warning = missing.length > 0 && h("div", {class: "padded"}, notice("warn", missingInWords(missing)));
+  if (spans.length === 0) return [warning, empty("No spans", "The trace was not sampled, or newer traces have replaced it.", "clock")];
+  const rows = inOrder(spans);
+  const start = Math.min(...rows.map((it) => it.at));
+  const length = Math.max(0.01, ...rows.map((it) => it.at + it.millis - start));
+  const percent = (millis) => `${(100 * millis) / length}%`;
+  const services = [...new Set([...SERVICES, ...rows.map((it) => it.service)])];
+  const colour = (service) => `service-${services.indexOf(service) % 6}`;
+  const marks = ticks(length);
+  return [warning, h("div", {class: "waterfall", style: `--tick: ${percent(marks[1])}`},
+    h("div", {class: "spread"},
+      h("p", {class: "muted"}, `${plural(spans.length, "span")} in ${duration(length)}. A gap is time that a message spent in a queue.`),
+      h("p", {class: "keys"}, services.filter((name) => rows.some((it) => it.service === name)).map((name) => h("span", {class: `key ${colour(name)}`}, name)))),
+    h("div", {class: "span axis", "aria-hidden": "true"},
+      h("div", {class: "track"}, marks.filter((it) => it < length * 0.92).map((it) => h("span", {style: `left: ${percent(it)}`}, it === 0 ? "0" : duration(it))))),
+    h("ol", {"aria-label": "Spans"}, rows.map((span) => h("li", {class: `span ${span.isError ? "bad" : ""} ${colour(span.service)}`},
+      h("div", {class: "key", style: `--depth: ${Math.min(span.depth, MAX_INDENT)}`, title: `${span.service}: ${span.name}`},
+        h("span", null, shortName(span), h("span", {class: "hidden"}, ` in ${span.service}, after ${duration(span.at - start)}`), remarks(span))),
+      h("span", {class: "took"}, duration(span.millis)),
+      h("div", {class: "track"}, h("i", {style: `left: ${percent(span.at - start)}; width: ${percent(span.millis)}`}))))))];
 }
 
-const NOTHING = "No spans were found. The trace was not sampled, or newer traces have replaced it.";
+/** Leaves the exchange and the queue out of a name such as "process exchange:type:queue". */
+const shortName = ({name}) => name.replace(/^(process|publish) [^:]+:([^:]+).*$/, "$1 $2");
 
-/** Who did not tell what it knows, in words; null if all did. Pure. */
-export const silenceInWords = (missing) =>
-  missing.length === 0 ? null : `The trace may be incomplete because these services did not respond: ${[...new Set(missing.map((it) => it.service))].join(", ")}.`;
+const remarks = ({isError, attributes = {}}) => [
+  isError && badge("Failed", "bad"),
+  attributes["warren.redelivered"] && badge("Redelivered", "warn"),
+  attributes["warren.outcome"] && badge(attributes["warren.outcome"]),
+];
 
-function steps(spans) {
-  const lines = inOrder(spans);
-  const begun = Math.min(...lines.map((it) => it.at));
-  const ended = Math.max(...lines.map((it) => it.at + it.micros / 1_000));
-  const rows = lines.map((it) => [name(it), it.service, number(it.at - begun), number(it.micros / 1_000), bar(it, begun, ended - begun)]);
-  return [
-    h("p", {}, `${spans.length} spans in ${(ended - begun).toFixed(1)} ms. A gap before a span is time that the message spent in a queue.`),
-    table("Spans of the trace", ["Span", "Service", "Start (ms)", "Duration (ms)", "Timeline"], rows, { class: "trace" }),
-  ];
-}
+/** Date.parse drops the microseconds. */
+const epochMillis = (instant) => Date.parse(instant) + Number(/\.\d{3}(\d{1,3})/.exec(instant)?.[1]?.padEnd(3, "0") ?? 0) / 1000;
 
-/** Each step below the one that led to it, as they began. */
 function inOrder(spans) {
-  const all = spans.map((it) => ({ ...it, at: Date.parse(it.startedAt) + (Number(/\.\d{3}(\d{1,3})/.exec(it.startedAt)?.[1]?.padEnd(3, "0") ?? 0) / 1_000) }));
+  const all = spans.map((it) => ({...it, at: epochMillis(it.startedAt), millis: it.micros / 1000})).sort((a, b) => a.at - b.at);
   const ids = new Set(all.map((it) => it.spanId));
-  const below = Map.groupBy(all.sort((a, b) => a.at - b.at), (it) => (ids.has(it.parentSpanId) ? it.parentSpanId : ""));
-  const walk = (parent, depth) => (below.get(parent) ?? []).flatMap((it) => [{ ...it, depth }, ...walk(it.spanId, depth + 1)]);
+  const children = Map.groupBy(all, (it) => (ids.has(it.parentSpanId) ? it.parentSpanId : ""));
+  const walk = (parent, depth) => (children.get(parent) ?? []).flatMap((it) => [{...it, depth}, ...walk(it.spanId, depth + 1)]);
   return walk("", 0);
-}
-
-function name({ name: text, depth, isError, attributes }) {
-  const cell = h("td", { class: isError ? "bad" : null }, text, remarks(isError, attributes).map((it) => ` (${it})`));
-  cell.style.paddingLeft = `${Math.min(depth, 12) * 0.9}rem`;
-  return cell;
-}
-
-const remarks = (isError, { "warren.redelivered": again, "warren.outcome": outcome } = {}) =>
-  [isError ? "failed" : null, again ? "redelivered" : null, outcome ?? null].filter((it) => it !== null);
-
-const number = (millis) => h("td", { class: "num" }, millis.toFixed(2));
-
-function bar({ at, micros, isError }, begun, whole) {
-  const line = h("div", { class: isError ? "bar failed" : "bar" });
-  const share = (millis) => `${(100 * millis) / Math.max(whole, 0.001)}%`;
-  line.style.marginLeft = share(at - begun);
-  line.style.width = share(micros / 1_000);
-  return h("td", { class: "bars", "aria-hidden": "true" }, line);
 }

@@ -1,49 +1,62 @@
-// What waits longer than usual, by cause, and the payments that only somebody can bring to an end.
+// The Waiting view: orders that have waited longer than usual, by cause, and payments that need an operator.
+import {api, tryGet} from "./api.js";
+import {blank, partCard} from "./cards.js";
+import {ask} from "./console/dialog.js";
+import {h} from "./console/dom.js";
+import {plural, relative} from "./console/format.js";
+import {button, card, detail, empty, facts, heading, mono, notice, table, time} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {paymentBadge} from "./order-payment.js";
+import {because, clock, money, sentence, shortId} from "./words.js";
 
-import { h, setText } from "./dom.js";
-import { keyedTable } from "./keyed.js";
-import { orderList } from "./order-list.js";
-import { every } from "./polling.js";
-import { because, clock, count, money, shortId } from "./words.js";
+const CAUSES = {
+  CREDIT: "a credit check", PAYMENT: "payment", CUSTOMER: "the customer", BANK: "the bank", RELEASE: "a credit release", REFUND: "a refund",
+};
 
-export function mount(section, context) {
-  const { api, onSecond, say } = context;
-  const state = h("p", { class: "soft", role: "status" });
-  const listed = h("div");
-  const button = (text, action) => h("button", { type: "button", onclick: () => action().catch((problem) => say(problem.message, true)) }, text);
+export const waitingTitle = ({orders, cause}) => `${plural(orders, "order")} waiting for ${CAUSES[cause] ?? cause}`;
 
-  const groups = keyedTable("Waiting orders by cause", ["Cause", "Since", "If you do nothing", "Recommended step", "Actions"], (it) => ({
-    cells: [
-      h("td", {}, h("strong", {}, `${count(it.orders, "order")} waiting for ${it.waitsFor}`)),
-      clock(it.since), it.end + (it.firstEnd ? ` (first deadline: ${clock(it.firstEnd)})` : ""), it.step,
-      h("div", { class: "row" }, button("Show orders", () => list(it.key)), it.resendHelps ? button("Resend", () => resend(it.key)) : null),
-    ],
-  }));
-  const payments = keyedTable("Stuck and disputed payments", ["Order", "Amount", "Since", "Payment problem"], (it) => ({
-    cells: [
-      h("a", { href: `#/orders/${it.orderId}` }, shortId(it.orderId)), money(it.amount), clock(it.updatedAt),
-      it.status === "DISPUTED" ? `the payment is disputed: respond at the provider by ${clock(it.disputes.at(-1).until)}` : because(it.reason),
-    ],
-  }));
-  section.append(state, groups.element, listed, payments.element);
+export const waitingView = ({session}) => ({
+  title: "Waiting",
+  load: () => Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true")]),
+  render: ([{items}, payments]) => [
+    heading("Waiting", {about: "Orders that have waited longer than usual, grouped by cause."}),
+    items.length ? items.map((group) => groupCard(group, session)) : card(null, empty("No orders are waiting", "All orders are moving at their usual speed.")),
+    partCard("Payments that need an operator", payments, (page) => (page.items.length ? paymentTable(page.items) : blank("No payment is stuck or disputed."))),
+  ],
+});
 
-  async function list(cause) {
-    listed.replaceChildren(await orderList(context, `waiting=${cause}`));
-  }
+const groupCard = (group, session) => h("div", {class: "group", "data-key": group.cause}, card(waitingTitle(group), facts([
+  ["Waiting on", group.waitsFor],
+  ["Oldest wait began", time(group.since)],
+  ["If you do nothing", [`${sentence(group.end)}.`, group.firstEnd && detail(`The first deadline is ${clock(group.firstEnd)}, ${relative(group.firstEnd)}.`)]],
+  ["What to do", advice(group, session)],
+]), h("div", {class: "actions"},
+  h("a", {class: "button", href: link("orders", {waiting: group.cause})}, "Show orders"),
+  group.resendHelps && button("Resend requests", () => resend(group), "primary"))));
 
-  async function resend(cause) {
-    const { orders, more } = await api.post(`/orders/waiting/resend?cause=${cause}`);
-    say(`Resent the pending requests of ${count(orders, "order")}.${more ? " More orders are waiting." : ""}`);
-  }
-
-  every(5, onSecond, async () => {
-    try {
-      const { items } = await api.get("/orders/waiting");
-      groups.show(items.map((it) => ({ key: it.cause, ...it })));
-      payments.show((await api.get("/payments?needsSomebody=true")).items.map((it) => ({ key: it.id, ...it })));
-      setText(state, items.length === 0 ? "No orders are waiting longer than usual." : "");
-    } catch (problem) {
-      setText(state, problem.message);
-    }
-  });
+/** The API's `step` names shell commands for a wait on a service, so the page gives its own advice for those. */
+function advice({cause, step, resendHelps}, {isOperator}) {
+  if (cause === "CUSTOMER" || cause === "BANK") return `${sentence(step)}.`;
+  if (!resendHelps) return isOperator ? ["End the outage that ", h("a", {href: link("services")}, "Services"), " shows. The orders then continue."] : "Notify an operator. The orders continue when the outage ends.";
+  return cause === "PAYMENT" || cause === "REFUND"
+    ? "If the payment provider has an outage, wait: the orders continue when it ends. Otherwise resend the requests."
+    : "Resend the requests.";
 }
+
+const resend = ({cause}) => ask({
+  title: "Resend the pending requests?",
+  text: "This is safe to repeat. Orders whose request was sent recently are skipped.",
+  confirm: "Resend requests",
+  async perform() {
+    const {orders, more} = await api.post(`/orders/waiting/resend?cause=${cause}`);
+    return notice("good", `Resent the requests of ${plural(orders, "order")}.`, more && " More orders are waiting, so resend again.");
+  },
+});
+
+const paymentTable = (payments) => table([
+  {title: "Order", cell: (it) => h("a", {href: link(`orders/${it.orderId}`)}, mono(shortId(it.orderId)))},
+  {title: "Status", cell: paymentBadge},
+  {title: "Problem", cell: (it) => (it.status === "DISPUTED" ? `Respond at the provider by ${clock(it.disputes.at(-1).until)}` : it.reason && sentence(because(it.reason)))},
+  {title: "Amount", kind: "number", cell: (it) => money(it.amount)},
+  {title: "Since", kind: "short", cell: (it) => time(it.updatedAt)},
+], payments, (it) => it.id);

@@ -1,41 +1,16 @@
-// How things are said, the same in all panels. Pure.
+// The shop's ids, amounts, times and reasons as text.
 
-/** An id's end tells one from another: the beginning is the time. */
+/** Ids differ at their end, because they begin with the time. */
 export const shortId = (id) => (id ? `…${id.slice(-8)}` : "");
 
-export const money = (it) => (it ? `${it.amount} ${it.currency}` : "");
+/** Groups the digits as text, because a number would lose the decimals of the currency. */
+export const money = ({amount, currency}) => `${amount.replace(/^\d+/, (whole) => BigInt(whole).toLocaleString("en-US"))} ${currency}`;
 
-/** 9 ms, 1.2 s, 45 s, 3 min 20 s, 2 h 5 min. */
-export function duration(millis) {
-  const ms = Math.max(0, Math.round(millis));
-  if (ms < 1_000) {
-    return `${ms} ms`;
-  }
-  if (ms < 10_000) {
-    return `${(Math.floor(ms / 100) / 10).toFixed(1)} s`;
-  }
-  const seconds = Math.floor(ms / 1_000);
-  if (seconds < 60) {
-    return `${seconds} s`;
-  }
-  const minutes = Math.floor(seconds / 60);
-  if (minutes >= 48 * 60) {
-    return `${Math.floor(minutes / (24 * 60))} days`;
-  }
-  return minutes < 60 ? `${minutes} min ${seconds % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
-}
+const CLOCK = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
-/** 0.4, 7.5, 312: as many digits as one reads at a glance. */
-export const rate = (perSecond) => (perSecond === 0 ? "0" : perSecond < 10 ? perSecond.toFixed(1) : String(Math.round(perSecond)));
+const DAY = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", dateStyle: "medium", timeStyle: "short" });
 
-/** 1 order, 2 orders. */
-export const count = (n, thing) => `${n.toLocaleString("en")} ${thing}${n === 1 ? "" : "s"}`;
-
-const CLOCK = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
-
-const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
-
-/** 20:58:01 today, otherwise 3 Feb 2027, 20:58; in the reader's time zone. */
+/** 20:58:01 today, otherwise Feb 3, 2027, 20:58; in the reader's time zone. */
 export const clock = (time) => (new Date(time).toDateString() === new Date().toDateString() ? CLOCK : DAY).format(new Date(time));
 
 const REASONS = {
@@ -56,3 +31,5 @@ const REASONS = {
 
 /** Why, of orders, payments and notifications. A reason that is not known here is said as it is. */
 export const because = (reason) => REASONS[reason] ?? reason;
+
+export const sentence = (text) => text[0].toUpperCase() + text.slice(1);

@@ -1,24 +1,25 @@
-// What the live page's modules decide without a browser. Argument: the folder of the page.
+// What the live page's modules decide without a browser. Arguments: the folders of the page and of the console.
 
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { test } from "node:test";
 
-// Beside this program a package.json says that they are modules.
+// A package.json beside this program declares that they are modules.
 cpSync(process.argv[2], new URL("page-under-test", import.meta.url), { recursive: true });
+cpSync(process.argv[3], new URL("page-under-test/console", import.meta.url), { recursive: true });
 const { sseReader } = await import("./page-under-test/sse.js");
 const { statistics, quantile } = await import("./page-under-test/statistics.js");
 const { oneIn, isChosen } = await import("./page-under-test/sampling.js");
-const { eventInWords, placeOf, stepOf, STEPS } = await import("./page-under-test/journey.js");
-const { orderInWords, speakerOf } = await import("./page-under-test/order-words.js");
-const { successors } = await import("./page-under-test/latest.js");
-const { silenceInWords } = await import("./page-under-test/trace.js");
+const { EDGES, NODES, move, stageOf } = await import("./page-under-test/journey.js");
+const { NARROW, WIDE } = await import("./page-under-test/map-layout.js");
+const { eventInWords, orderInWords } = await import("./page-under-test/order-words.js");
+const { missingInWords, ticks } = await import("./page-under-test/trace.js");
 const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
-const { duration, rate, count, shortId } = await import("./page-under-test/words.js");
+const { causeOf, deadLetterSource } = await import("./page-under-test/dead-letters.js");
+const { duration } = await import("./page-under-test/console/format.js");
 
-const at = (millis) => new Date(millis).toISOString();
-const event = (type, correlationid, millis) => ({ type, correlationid, time: at(millis) });
+const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
 
 test("events are read wherever the text is cut", () => {
   const text = ": here\nid: 1-a\n\nid: 2-b\nevent: order.placed.v2\ndata: {\"a\":\ndata:1}\n\nretry: 2000\r\n\r\ndata: x\r\n\r\nid: 3-c\ndata: no end";
@@ -43,90 +44,77 @@ test("an event that breaks off is no place to come back to", () => {
   assert.equal(reader.lastEventId(), "7-x");
 });
 
-test("orders are counted by the second, and how long they took", () => {
-  const counted = statistics(3);
-  counted.hear(event("order.placed.v2", "a", 1_000));
-  counted.hear(event("order.placed.v1", "b", 1_000));
-  counted.hear(event("order.confirmed.v1", "a", 1_008));
-  counted.next();
-  counted.hear(event("order.cancelled.v1", "b", 3_000));
-  counted.hear(event("order.confirmed.v1", "begun before the page was", 3_000));
-  counted.next();
-  const columns = counted.columns();
-  assert.deepEqual(columns.x, [-2, -1, 0]);
-  assert.deepEqual(columns.accepted, [null, 2, 0]);
-  assert.deepEqual(columns.confirmed, [null, 1, 1]);
-  assert.deepEqual(columns.cancelled, [null, 0, 1]);
-  assert.deepEqual(columns.half, [null, 8, 2_000]);
-  const recent = counted.recent();
-  assert.equal(recent.accepted, 1);
-  assert.equal(recent.most, 2_000);
-  assert.equal(recent.step("ended!"), 0.5);
-});
-
-test("all are counted from when something was not heard", () => {
-  const counted = statistics(1);
-  counted.hear(event("order.placed.v2", "a", 1_000));
-  counted.next();
-  counted.hear(event("order.placed.v2", "b", 2_000));
-  counted.next();
-  assert.equal(counted.accepted(), 2);
-  counted.forget();
-  counted.hear(event("order.placed.v2", "c", 3_000));
-  assert.equal(counted.accepted(), 1);
-});
-
-test("only the latest seconds are kept", () => {
+test("orders are counted by the second, with the time that they took", () => {
   const counted = statistics(2);
-  for (const order of ["a", "b", "c"]) {
-    counted.hear(event("order.placed.v2", order, 1_000));
-    counted.next();
+  counted.add(event("order.placed.v2", "a", 1_000));
+  counted.add(event("order.placed.v1", "b", 1_000));
+  counted.add(event("order.payment-requested.v1", "a", 1_004));
+  counted.add(event("order.confirmed.v1", "a", 1_008));
+  counted.endSecond();
+  counted.add(event("order.cancelled.v1", "b", 3_000, { reason: "CREDIT_TIMEOUT" }));
+  counted.add(event("order.confirmed.v1", "placed before the page was opened", 3_000));
+  counted.add(event("order.cancelled.v1", "a", 9_000, { reason: "BY_CUSTOMER" }));
+  counted.endSecond();
+  assert.deepEqual(["PLACED", "CONFIRMED", "CANCELLED"].map(counted.arrivals), [[2, 0], [1, 1], [0, 2]]);
+  assert.deepEqual([counted.rate("PLACED"), counted.latency(0.99), counted.medians()], [1, 2_000, [8, 2_000]]);
+
+  counted.endSecond();
+  assert.deepEqual([counted.arrivals("PLACED"), counted.total("PLACED")], [[0, 0], 2]);
+  counted.restart();
+  assert.equal(counted.total("PLACED"), 0);
+});
+
+/** Each story is the events of one order, as a type and an optional reason, and the edges that the order takes. */
+const STORIES = [
+  [["order.placed", "order.placed", "user.credit-reserved", "order.payment-requested", "order.payment-requested", "payment.captured", "order.confirmed", "order.fulfilled"],
+    "PLACED>CREDIT CREDIT>PAYMENT PAYMENT>CONFIRMED CONFIRMED>FULFILLED"],
+  [["order.free-confirmed", "order.free-cancelled"], "PLACED>CONFIRMED CONFIRMED>CANCELLED CANCELLED>SETTLED"],
+  [["order.placed", "order.cancelled UNKNOWN_USER", "user.credit-released"], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>SETTLED"],
+  [["order.placed", "order.cancelled BY_CUSTOMER", "user.credit-released"], "PLACED>CREDIT CREDIT>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
+  [["payment.declined", "order.cancelled PAYMENT_DECLINED", "user.credit-released"], "PAYMENT>CANCELLED CANCELLED>RELEASE RELEASE>SETTLED"],
+  [["order.placed", "order.payment-requested", "payment.settling", "order.confirmed", "payment.refund-succeeded", "payment.refund-cancelled"],
+    "PLACED>CREDIT CREDIT>PAYMENT PAYMENT>DELAYED DELAYED>CONFIRMED CONFIRMED>CONFIRMED CONFIRMED>CONFIRMED"],
+  [["order.placed", "order.payment-requested", "payment.action-required", "order.cancelled PAYMENT_TIMEOUT", "payment.declined"],
+    "PLACED>CREDIT CREDIT>PAYMENT PAYMENT>DELAYED DELAYED>CANCELLED CANCELLED>RELEASE CANCELLED>REFUND REFUND>SETTLED"],
+  [["order.fulfilled", "order.cancelled BY_CUSTOMER", "user.credit-released", "payment.refund-cancelled", "order.cancelled BY_CUSTOMER", "order.payment-requested", "payment.refunded"],
+    "CONFIRMED>FULFILLED FULFILLED>CANCELLED CANCELLED>RELEASE CANCELLED>REFUND RELEASE>SETTLED REFUND>REFUND REFUND>SETTLED"],
+];
+
+test("events move orders along every edge of the map and no other, and a resent request moves none", () => {
+  for (const [events, expected] of STORIES) {
+    let at = [];
+    const taken = events.flatMap((text) => {
+      const [type, reason] = text.split(" ");
+      const moved = move(at, { type: `${type}.v7`, data: { reason } });
+      at = moved.at;
+      return moved.edges;
+    });
+    assert.equal(taken.join(" "), expected);
   }
-  assert.deepEqual(counted.columns().accepted, [1, 1]);
+  assert.deepEqual(new Set(STORIES.flatMap(([, edges]) => edges.split(" "))), new Set(Object.keys(EDGES)));
 });
 
-test("an order waits where it was not heard of yet, and nowhere else", () => {
+test("an order that waits for two replies is settled once, by the second", () => {
   const counted = statistics();
-  const waits = () => Object.fromEntries(STEPS.map(({ id }) => [id, counted.waitingFor(id).count]).filter(([, many]) => many > 0));
-  const heard = [
-    ["order.placed.v2", { credit: 1 }],
-    ["user.credit-reserved.v1", { asked: 1 }],
-    ["order.payment-requested.v1", { payment: 1 }],
-    ["payment.captured.v1", { ended: 1 }],
-    ["order.confirmed.v1", { told: 1 }],
-    ["notification.sent.v1", {}],
-    ["order.cancelled.v1", { told: 1 }],
-    ["payment.refunded.v1", { told: 1 }],
-    ["user.credit-released.v1", { told: 1 }],
-    ["notification.sent.v1", {}],
-  ];
-  heard.forEach(([type, waiting], i) => {
-    counted.hear(event(type, "a", 1_000 + i));
-    assert.deepEqual(waits(), waiting, type);
+  const settled = ["order.cancelled.v1", "payment.refunded.v1", "user.credit-released.v1"].map((type) => {
+    counted.add(event(type, "a", 0, { reason: "PAYMENT_TIMEOUT" }));
+    return counted.total("SETTLED");
   });
+  assert.deepEqual(settled, [0, 0, 1]);
 });
 
-test("the one that waits longest says since when", () => {
-  const counted = statistics();
-  counted.forget();
-  counted.remember([{ order: "old", step: "asked", placed: 100, since: 500 }]);
-  counted.hear(event("order.placed.v2", "new", 1_000));
-  counted.hear(event("order.payment-requested.v1", "new", 1_001));
-  assert.deepEqual(counted.waitingFor("payment"), { count: 2, since: 500 });
-  counted.forget();
-  counted.hear(event("user.credit-reserved.v1", "new", 1_002));
-  counted.remember([{ order: "new", step: "placed", placed: 1_000, since: 1_000 }]);
-  assert.equal(counted.waitingFor("credit").count, 0, "what was heard meanwhile is newer");
-  counted.forget();
-  assert.deepEqual(counted.waitingFor("payment"), { count: 0, since: null });
-});
-
-test("an answer that comes after the order's end has it wait for nobody", () => {
-  const counted = statistics();
-  counted.hear(event("order.placed.v2", "a", 1_000));
-  counted.hear(event("order.cancelled.v1", "a", 1_001));
-  counted.hear(event("user.credit-reserved.v1", "a", 1_002));
-  assert.equal(counted.waitingFor("asked").count, 0);
+test("in both layouts, each edge starts at the border of its first node and ends at that of its second", () => {
+  for (const { nodes, edges } of [WIDE, NARROW]) {
+    assert.deepEqual(Object.keys(nodes).sort(), Object.keys(NODES).sort());
+    const touches = (corner, node) => {
+      const [[x, y], [centreX, centreY, width = 128]] = [corner.split(","), nodes[node]];
+      return Math.max(Math.abs(x - centreX) / (width / 2), Math.abs(y - centreY) / 36) === 1;
+    };
+    for (const name of Object.keys(EDGES)) {
+      const [[from, to], corners] = [name.split(">"), edges[name][0].split(" ")];
+      assert.ok(touches(corners[0], from) && touches(corners.at(-1), to), name);
+    }
+  }
 });
 
 test("a share of numbers is at most one of them", () => {
@@ -142,17 +130,7 @@ test("as many are shown as can be followed", () => {
   assert.ok(ids.every((id) => isChosen(id, 1)));
 });
 
-test("the latest orders flow by, and the opened one stays as long as it is open", () => {
-  const orders = (...ids) => ids.map((id) => ({ id }));
-  const ids = (list) => list.map((it) => it.id).join("");
-  assert.equal(ids(successors(orders("z", "y", "x", "w"), orders("a", "b"), undefined)), "yxwab", "no more than three are new at once, and the last one follows");
-  const full = orders(..."abcdefghijkl");
-  assert.equal(ids(successors(orders("z"), full, undefined)), "zabcdefghijk");
-  assert.equal(ids(successors(orders("z"), full, "l")), "zabcdefghijl");
-  assert.equal(ids(successors(orders("z"), full, "b")), "zabcdefghijk");
-});
-
-/** Of user-service: pages of two, the newest first; one that is sent back is answered when it is looked at for the first time. */
+/** Of order-service: pages of two, the newest first; one that is sent back is answered when it is looked at for the first time. */
 function deadLetters(...all) {
   const find = (path) => all.find((it) => path.includes(`/${it.id}`));
   return {
@@ -174,7 +152,7 @@ function deadLetters(...all) {
   };
 }
 
-const letter = (id, correlationId, amount = 12.5) => ({ id, correlationId, status: "PARKED", reason: "no text", body: JSON.stringify({ total: { amount } }) });
+const letter = (id, correlationId, amount = 12.5) => ({ id, correlationId, status: "PARKED", reason: "no text", body: JSON.stringify({ amount: { amount } }) });
 
 test("the tour mends and sends back its own dead letters and no others", async () => {
   const foreign = [letter("9", "somebody's"), letter("6", "somebody's"), letter("1", "somebody's")];
@@ -198,50 +176,62 @@ test("dead letters older than the tour's orders are not looked through", async (
   assert.equal(looks, 1);
 });
 
-test("every event of an order has its place, whatever its version", () => {
-  assert.deepEqual(placeOf("order.placed.v2"), { step: "placed", isBad: false });
-  assert.deepEqual(placeOf("user.credit-refused.v17"), { step: "credit", isBad: true });
-  assert.equal(placeOf("user.credit-limit-changed.v1"), undefined);
-  assert.ok(STEPS.every(({ next }) => next === undefined || stepOf(next)));
+test("dead letters whose reasons differ only in ids and numbers have one cause, which is a part of each reason", () => {
+  const reasons = ["no user 019a-77f for order 12: the account is locked", "no user 5 for order a-1: the account is locked"];
+  assert.deepEqual(reasons.map(causeOf), [": the account is locked", ": the account is locked"]);
 });
 
-test("an order's state is told in words, whatever it is", () => {
-  const told = [
+test("the dead letters of all services are paged together, and a service that does not answer is named", async () => {
+  const stored = { a: Array.from({ length: 60 }, (_, i) => `${900 - 2 * i}`), b: ["905", "851", "801", "101"] };
+  const api = {
+    async get(path) {
+      const { pathname, searchParams } = new URL(path, "http://127.0.0.1");
+      const all = stored[pathname.split("/")[2]] ?? assert.fail("It is down.");
+      const older = all.filter((id) => id < (searchParams.get("cursor") ?? "999"));
+      const items = older.slice(0, searchParams.get("limit")).map((id) => ({ id }));
+      return { items, nextCursor: older.length > items.length ? items.at(-1).id : null };
+    },
+  };
+  const source = deadLetterSource(api, async () => ["a", "b", "c"]);
+  const seen = [];
+  let page = {};
+  do {
+    page = await source.list({ status: "HANDLED", cursor: page.nextCursor });
+    seen.push(...page.items.map((it) => it.id.slice(2)));
+  } while (page.nextCursor);
+  assert.deepEqual(seen, [...stored.a, ...stored.b].sort().reverse());
+  assert.deepEqual(page.warnings, ["c could not be queried. It is down."]);
+});
+
+test("an order's state is described in words, whatever it is", () => {
+  const orders = [
     { status: "PLACED", waitingFor: "credit" },
     { status: "CREDIT_RESERVED", waitingFor: "payment" },
-    { status: "CONFIRMED", settled: true, waitingFor: null },
-    { status: "CANCELLED", reason: "PAYMENT_DECLINED", settled: false, waitingFor: "credit release" },
-    { status: "CANCELLED", reason: "BY_CUSTOMER", settled: true, waitingFor: null },
-  ].map(orderInWords);
-  assert.deepEqual(told.map((it) => it.waits), [
-    "user-service to reserve the credit", "payment-service to capture the payment", "nothing", "user-service to release the credit", "nothing",
-  ]);
-  assert.equal(told[3].state, "Cancelled: the payment was declined");
-  assert.equal(speakerOf("payment.captured.v1"), "payment-service");
-  assert.equal(eventInWords("points.earned.v1"), "points.earned.v1");
+    { status: "CREDIT_RESERVED", waitingFor: "bank" },
+    { status: "CONFIRMED", waitingFor: null, fulfilledAt: "2026-05-04T08:00:00Z" },
+    { status: "CANCELLED", reason: "PAYMENT_DECLINED", waitingFor: "credit release" },
+    { status: "CANCELLED", reason: "BY_CUSTOMER", waitingFor: "credit release and refund" },
+    { status: "CANCELLED", reason: "BY_CUSTOMER", waitingFor: null },
+    { status: "SHIPPED" },
+  ];
+  assert.deepEqual(orders.map(stageOf), ["CREDIT", "PAYMENT", "DELAYED", "FULFILLED", "RELEASE", "REFUND", "SETTLED", "PLACED"]);
+  assert.deepEqual(orders.map((it) => orderInWords(it).state),
+    ["Checking credit", "Taking payment", "Waiting for the bank", "Fulfilled", "Releasing credit", "Refund pending", "Cancelled", "Unknown status"]);
+  assert.equal(orderInWords(orders[4]).why, "Cancelled: the payment was declined");
+  assert.equal(eventInWords("payment.captured.v1").service, "payment-service");
+  assert.equal(eventInWords("points.earned.v1").title, "points.earned.v1");
 });
 
-test("who did not tell of a trace is named, once each, whether others have told or not", () => {
+test("each service that is missing from a trace is named once", () => {
   const missing = [{ service: "user-service" }, { service: "user-service" }, { service: "payment-service" }];
-  assert.match(silenceInWords(missing), /: user-service, payment-service\.$/);
-  assert.equal(silenceInWords([]), null);
+  assert.match(missingInWords(missing), /: user-service, payment-service\.$/);
+  assert.equal(missingInWords([]), null);
 });
 
-test("times and numbers are as long as one reads at a glance", () => {
-  assert.deepEqual([0, 9.4, 999, 1_250, 45_900, 200_000, 7_500_000].map(duration), ["0 ms", "9 ms", "999 ms", "1.2 s", "45 s", "3 min 20 s", "2 h 5 min"]);
-  assert.deepEqual([0, 0.44, 7.5, 312.4].map(rate), ["0", "0.4", "7.5", "312"]);
-  assert.deepEqual([count(1, "order"), count(12_000, "order")], ["1 order", "12,000 orders"]);
-  assert.equal(shortId("019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071"), "…4e5f6071");
-});
-
-test("an order that is heard of in any order waits for nobody in the end", () => {
-  const way = ["order.placed.v2", "user.credit-reserved.v1", "order.payment-requested.v1", "payment.captured.v1", "order.confirmed.v1", "notification.sent.v1"];
-  for (let i = 1; i < way.length; i++) {
-    const counted = statistics();
-    const heard = [...way.slice(0, i - 1), way[i], way[i - 1], ...way.slice(i + 1)];
-    heard.forEach((type, n) => counted.hear(event(type, "a", 1_000 + n)));
-    STEPS.forEach(({ id }) => assert.equal(counted.waitingFor(id).count, 0, `${way[i]} before ${way[i - 1]}: ${id}`));
-  }
+test("the time axis of a trace has round, readable times", () => {
+  assert.deepEqual(ticks(0.9).map(duration), ["0 ms", "200 µs", "400 µs", "600 µs", "800 µs"]);
+  assert.deepEqual(ticks(137).map(duration), ["0 ms", "50 ms", "100 ms"]);
+  assert.deepEqual(ticks(5_200).map(duration), ["0 ms", "2 s", "4 s"]);
 });
 
 test("leaving the tour ends the outage of its steps, and no other", async () => {
@@ -249,32 +239,5 @@ test("leaving the tour ends the outage of its steps, and no other", async () => 
     let switches = { latency: "5ms", outage: true };
     await tidyUp({ get: async () => switches, put: async (path, next) => (switches = next) }, { step });
     assert.deepEqual(switches, { latency: "5ms", outage });
-  }
-});
-
-test("nothing is drawn while every order waits, and it goes on with the answer", async () => {
-  const nothing = () => {};
-  const box = { getBoundingClientRect: () => ({ left: 0, right: 1, top: 0, bottom: 1, width: 1, height: 1 }) };
-  const frames = [];
-  Object.assign(globalThis, {
-    document: { createElement: () => ({ style: {} }), body: { append: nothing } },
-    getComputedStyle: () => ({}), addEventListener: nothing, matchMedia: () => ({ addEventListener: nothing }), devicePixelRatio: 1,
-    ResizeObserver: class { observe() {} },
-    requestAnimationFrame: (step) => frames.push(step),
-  });
-  const { motion } = await import("./page-under-test/motion.js");
-  const dots = motion({ element: box, step: () => box, canvas: { getContext: () => new Proxy({}, { get: () => nothing }) } });
-  const framesUntilRest = () => {
-    let drawn = 0;
-    for (const start = performance.now(); frames.length > 0 && drawn < 1_000; ) {
-      frames.pop()(start + 50 * ++drawn);
-    }
-    return drawn;
-  };
-
-  for (const type of ["order.placed.v2", "user.credit-reserved.v1"]) {
-    dots.hear(event(type, "019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071", 0));
-    const drawn = framesUntilRest();
-    assert.ok(drawn > 40 && drawn < 100, `${drawn} frames after ${type}`);
   }
 });

@@ -43,17 +43,24 @@ final class PageController {
 
     @Get(value = "/", produces = MediaType.ALL)
     HttpResponse<byte[]> page(HttpRequest<?> request) {
-        return answer(request, "index.html");
+        return answer(request, Asset.OWN, "index.html");
     }
 
     @Get(value = "/page/{name}", produces = MediaType.ALL)
     HttpResponse<byte[]> part(HttpRequest<?> request, String name) {
-        return answer(request, name);
+        return answer(request, Asset.OWN, name);
     }
 
-    private HttpResponse<byte[]> answer(HttpRequest<?> request, String name) {
+    /** Serves the components and the design that the page shares with the library's console. */
+    @Get(value = "/page/console/{name}", produces = MediaType.ALL)
+    HttpResponse<byte[]> sharedPart(HttpRequest<?> request, String name) {
+        return answer(request, Asset.CONSOLE, name);
+    }
+
+    private HttpResponse<byte[]> answer(HttpRequest<?> request, String folder, String name) {
         Asset asset = assets.computeIfAbsent(
-                name, it -> Asset.find(it).orElseThrow(() -> ProblemException.notFound("page resource", it)));
+                folder + name,
+                it -> Asset.find(folder, name).orElseThrow(() -> ProblemException.notFound("page resource", name)));
         return Conditional.answer(request, asset.version(), asset.bytes())
                 .contentType(asset.mediaType())
                 .header(HttpHeaders.CACHE_CONTROL, REVALIDATED)
@@ -67,33 +74,34 @@ final class PageController {
      */
     record Asset(byte[] bytes, String mediaType, String version) {
 
+        static final String OWN = "/page/";
+        static final String CONSOLE = "/dev/warren/console/page/";
+
         private static final Map<String, String> MEDIA_TYPES = Map.of(
                 "html", MediaType.TEXT_HTML,
                 "css", "text/css",
                 "js", "text/javascript",
-                "svg", "image/svg+xml",
-                "txt", MediaType.TEXT_PLAIN);
+                "svg", "image/svg+xml");
 
-        /** No slash and no dot before a dot: nobody gets out of the folder. */
-        private static final Pattern NAME =
-                Pattern.compile("[A-Za-z0-9-]{1,40}(\\.[A-Za-z0-9-]{1,40}){0,2}\\.([a-z]{2,4})");
+        /** Allows no slash and only one dot, so a name cannot leave its folder. */
+        private static final Pattern NAME = Pattern.compile("[a-z-]{1,40}\\.([a-z]{2,4})");
 
         private static final int VERSION_BYTES = 12;
 
         /** Empty if there is none of that name. Reads the class path. */
-        static Optional<Asset> find(String name) {
+        static Optional<Asset> find(String folder, String name) {
             var parts = NAME.matcher(name);
-            if (!parts.matches() || !MEDIA_TYPES.containsKey(parts.group(2))) {
+            if (!parts.matches() || !MEDIA_TYPES.containsKey(parts.group(1))) {
                 return Optional.empty();
             }
-            try (InputStream resource = Asset.class.getResourceAsStream("/page/" + name)) {
+            try (InputStream resource = Asset.class.getResourceAsStream(folder + name)) {
                 if (resource == null) {
                     return Optional.empty();
                 }
                 byte[] bytes = resource.readAllBytes();
-                return Optional.of(new Asset(bytes, MEDIA_TYPES.get(parts.group(2)), version(bytes)));
+                return Optional.of(new Asset(bytes, MEDIA_TYPES.get(parts.group(1)), version(bytes)));
             } catch (IOException e) {
-                throw new UncheckedIOException("page/" + name + " cannot be read from the class path", e);
+                throw new UncheckedIOException(folder + name + " cannot be read from the class path", e);
             }
         }
 

@@ -38,13 +38,14 @@ class BehindProxyIT {
                 var visit = Chromium.visit(door, Chromium.calmDesktop())) {
             visit.page().navigate(nginx.uri() + path);
 
-            visit.sees("connection", "Live since");
-            visit.section("sample-kind").selectOption("pm_card_visa");
+            visit.sees("connection", "Connected");
+            visit.page().getByLabel("Scenario").selectOption("pm_card_visa");
             visit.button("Place 1").click();
-            visit.sees("sample-told", "1 order accepted.");
-            visit.sees("flow-summary", Pattern.compile("Orders per second: [0.]*[1-9][\\d.]* accepted"));
-            assertThat(visit.page().locator("ul.latest a").first()).containsText("confirmed");
-            visit.sees("services", "payment-service");
+            assertThat(visit.stage("CONFIRMED")).containsText(Pattern.compile("Confirmed [1-9]"));
+            visit.page().locator(".latest a").first().click();
+            visit.sees("Order confirmed");
+            visit.open("#/services");
+            visit.sees("Healthy");
             visit.screenshot("proxy" + path.replace("/", "-"));
             assertThat(visit.complaints()).isEmpty();
         }

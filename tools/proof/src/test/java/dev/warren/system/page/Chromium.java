@@ -24,7 +24,7 @@ final class Chromium {
 
     /** A desktop on which the dots stand still: they take a third of a processor while they move. */
     static NewContextOptions calmDesktop() {
-        return new NewContextOptions().setViewportSize(1400, 900).setReducedMotion(ReducedMotion.REDUCE);
+        return new NewContextOptions().setViewportSize(1440, 900).setReducedMotion(ReducedMotion.REDUCE);
     }
 
     /** Somebody opens the page of a front door. Without a browser the test is left out. */

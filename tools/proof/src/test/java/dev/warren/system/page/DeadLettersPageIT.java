@@ -1,158 +1,134 @@
 package dev.warren.system.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.warren.system.page.Visit.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
-import com.microsoft.playwright.options.AriaRole;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.tour.Damage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** What went wrong and how it is repaired, on the live page. */
+/** Repairs dead letters on the live page, by hand and in the guided tour. The tests share one browser tab. */
 @OnThePage
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class DeadLettersPageIT {
 
-    private static Rig system;
-    private static Edge door;
+    private static final String MALFORM = "/page/api/tour/malformed-message?orderId=";
+
+    private Rig system;
+    private Edge door;
+
+    @AutoClose
+    private Visit visit;
 
     @BeforeAll
-    static void start(Rig rig) {
+    void start(Rig rig) {
         system = rig;
         door = rig.edge("order-service");
+        visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop());
     }
 
-    private static Visit open() {
-        var visit = Chromium.visit(system.service("order-service"), new NewContextOptions().setViewportSize(1400, 900));
-        visit.sees("connection", "Live since");
-        return visit;
+    @AfterEach
+    void the_browser_has_logged_no_error() {
+        assertThat(visit.complaints()).isEmpty();
     }
 
     @Test
-    void dead_letters_are_inspected_mended_sent_back_and_discarded() throws Exception {
-        new Damage(system.broker().administrator()).of(ForeignLetters.cancelledOrders(door, 3));
-        try (var visit = open()) {
-            visit.sees("dead-letters-summary", "3 dead letters parked");
-            visit.sees("dead-letters", "is not a string");
-            visit.sees("alarms", "3 dead letters parked");
-            visit.screenshot("dead-letters", "dead-letters");
+    void dead_letters_are_forecast_edited_redriven_and_discarded() throws Exception {
+        new Damage(system.broker().administrator()).of(ForeignLetters.cancelledOrders(door, 4));
+        visit.page().locator("#alerts a:has-text('4 dead letters parked')").click();
+        assertThat(visit.row("is not a string")).containsText("user-service");
+        visit.isAccessible();
+        visit.row("is not a string").locator("a").click();
 
-            visit.button("Redrive all…").click();
-            visit.inDialog("Redrive all").click();
-            visit.sees("redrives", "user-service: 0 of 3 handled, 1 sent. Stopped: ");
+        visit.button("Forecast").click();
+        finish("Run forecast", "0 of 4 would be handled");
+        visit.button("Redrive all").click();
+        finish("Redrive all", "0 of 4 handled");
 
-            inspect(lettersThatFailedOnce(visit).first());
-            assertThat(visit.dialog()).containsText("Failedonce");
-            sendBackAndBeUnableToDoAnythingMeanwhile(visit);
-            assertThat(visit.dialog()).containsText("Failed2 times");
+        openNewest();
+        visit.button("Edit").click();
+        Locator body = visit.dialog().locator("[name=body]");
+        body.fill(body.inputValue().replaceAll("\"amount\": [0-9.]+", "\"amount\": \"12.50\""));
+        visit.dialog().locator("[name=headers]").fill("note=" + MARKUP);
+        visit.inDialog("Save").click();
+        visit.sees("Edited by anonymous");
+        visit.sees(MARKUP);
+        visit.act("Redrive");
+        visit.sees("The message was redriven and handled.");
+        visit.isAccessible();
 
-            Locator body = visit.page().getByLabel("Body");
-            body.fill(body.inputValue().replaceAll("\"amount\":([0-9.]+)", "\"amount\":\"12.50\""));
-            visit.inDialog("Save changes").click();
-            assertThat(visit.dialog()).containsText("anonymous edited it");
-            visit.screenshot("dead-letter");
-            visit.inDialog("Redrive").click();
-            assertThat(visit.dialog()).containsText("redriven and handled");
-            visit.inDialog("Close").click();
+        visit.page().getByText("Same cause").click();
+        openNewest();
+        visit.act("Discard", MARKUP);
+        visit.sees("Discarded by anonymous" + MARKUP);
+        visit.page().getByText("Same cause").click();
+        visit.sees("Dead letters with one cause");
+        visit.button("Discard").click();
+        visit.dialog().locator("input").fill("copies of handled messages");
+        finish("Discard", "Discarded 2 messages");
 
-            for (int left = 2; left > 0; left--) {
-                visit.sees("dead-letters-summary", "%s dead letter".formatted(left));
-                inspect(letters(visit).first());
-                visit.inDialog("Discard…").click();
-                visit.page().getByLabel("Reason for discarding").fill("a copy of what was handled before");
-                visit.inDialog("Discard").click();
-                assertThat(visit.dialog()).containsText("discarded it: a copy of what was handled before");
-                visit.inDialog("Close").click();
-            }
-            visit.sees("dead-letters-summary", "No dead letters are parked");
-            assertThat(visit.section("alarms")).isEmpty();
-            assertThat(visit.complaints()).isEmpty();
-        }
+        visit.open("#/dead-letters?status=DISCARDED");
+        assertThat(visit.row("is not a string").nth(2)).isVisible();
+        assertThat(visit.section("alerts")).not().containsText("dead letter");
     }
 
-    private static Locator letters(Visit visit) {
-        return visit.section("dead-letters").locator("tbody tr");
+    private void openNewest() {
+        visit.page().locator("tbody a").first().click();
+        visit.sees("Dead letter id");
     }
 
-    private static Locator lettersThatFailedOnce(Visit visit) {
-        Locator once = visit.page().locator("td.num", new Page.LocatorOptions().setHasText(Pattern.compile("^1$")));
-        return letters(visit).filter(new Locator.FilterOptions().setHas(once));
+    private void finish(String button, String result) {
+        visit.inDialog(button).click();
+        assertThat(visit.inDialog("Close")).isVisible();
+        assertThat(visit.dialog()).containsText(result);
+        visit.inDialog("Close").click();
     }
 
-    private static void inspect(Locator letter) {
-        letter.getByRole(AriaRole.BUTTON).click();
-    }
-
-    /** What goes to the services is held up for as long as somebody looks. */
-    private static void sendBackAndBeUnableToDoAnythingMeanwhile(Visit visit) {
-        var held = new ArrayList<Route>();
-        visit.page().route("**/redrive", held::add);
-        visit.inDialog("Redrive").click();
-        for (String deed : List.of("Redrive", "Save changes", "Discard…")) {
-            assertThat(visit.inDialog(deed)).isDisabled();
-        }
-        assertThat(visit.page().getByLabel("Body")).isDisabled();
-        held.forEach(Route::resume);
-        visit.page().unroute("**/redrive");
-    }
-
-    /** The tour itself cancels the orders: their deadline is a quarter of an hour away. */
     @Test
-    void the_tour_is_gone_from_start_to_end_and_resumed_in_between_whatever_else_lies_there() throws Exception {
-        try (var foreign = new ForeignLetters(system);
-                var visit = open()) {
-            visit.button("Start the tour").click();
-            visit.button("Place three orders").click();
-            next(visit, "3 of 3 orders are confirmed");
-            visit.button("Stop the provider and place three orders").click();
-            next(visit, "3 of 3 orders are waiting for payment");
+    void the_tour_needs_no_terminal_survives_a_reload_and_leaves_other_dead_letters_alone() throws Exception {
+        door.post(MALFORM + UUID.randomUUID()).expect(404);
+        String other =
+                ForeignLetters.cancelledOrders(door, 1).getFirst().get("id").asText();
+        door.post(MALFORM + other).expect(204);
 
-            visit.page().reload();
-            visit.sees("tour-stage", "3 of 8: Cancel the waiting orders");
-            visit.screenshot("tour", "tour");
-            visit.button("Cancel the three orders").click();
-            next(visit, "37.50 EUR of credit reserved");
-            visit.sees("tour-seen", "… 0 of 3 malformed messages are dead letters");
-            damageAsThePageSays(visit);
-            next(visit, "3 of 3 malformed messages are dead letters in user-service");
-            visit.button("Redrive the dead letters").click();
-            next(visit, "1 of 3 sent, 0 handled: dead letter");
-            visit.button("Restore and fix").click();
-            next(visit, "No malformed messages remain");
-            visit.button("Redrive the dead letters").click();
-            next(visit, "3 of 3 handled");
-            assertThat(visit.section("tour-seen").locator("[data-holds=true]")).hasCount(5);
-            visit.sees("tour-seen", "✓ Credit: 37.50 EUR reserved + 962.50 EUR available = 1000.00 EUR, the limit");
-            visit.sees("tour-seen", "✓ Money: 37.50 EUR captured and not refunded = 37.50 EUR");
-            visit.button("End the tour").click();
-            assertThat(visit.button("Start the tour")).isVisible();
-            assertThat(visit.complaints()).isEmpty();
-            foreign.areUntouched();
-        }
+        visit.open("#tour");
+        visit.button("Start the tour").click();
+        step("Place three orders", "3 of 3 orders are confirmed");
+        step("Stop the provider and order", "3 of 3 orders are waiting for payment");
+        visit.page().reload();
+        visit.sees("tour", "3 of 8: Cancel the waiting orders");
+        step("Cancel the three orders", "37.50 EUR of credit reserved");
+        step("Publish three messages", "3 of 3 malformed messages are dead letters");
+        step("Redrive the dead letters", "1 of 3 sent, 0 handled: dead letter");
+        step("Restore and fix", "No malformed messages remain");
+        step("Redrive the dead letters", "3 of 3 handled");
+        visit.sees("tour", "Done: Credit: 37.50 EUR reserved + 962.50 EUR available = 1000.00 EUR, the limit");
+        visit.sees("tour", "Done: Money: 37.50 EUR captured and not refunded = 37.50 EUR");
+        visit.isAccessible();
+        visit.screenshot("tour");
+        visit.button("End the tour").click();
+        assertThat(visit.button("Start the tour")).isVisible();
+
+        var parked = door.read("/dead-letters?status=PARKED&type=user.credit-released.v1");
+        assertThat(parked.findValuesAsText("correlationId")).containsExactly(other);
+        assertThat(parked.at("/items/0/version").asInt()).isOne();
+        door.delete("/dead-letters/" + parked.at("/items/0/id").asText() + "?reason=done")
+                .expect(200);
     }
 
-    private static void next(Visit visit, String seen) {
-        visit.sees("tour-seen", "✓ " + seen);
+    private void step(String action, String result) {
+        visit.button(action).click();
+        visit.sees("tour", "Done: " + result);
         visit.button("Next step").click();
-    }
-
-    private static void damageAsThePageSays(Visit visit) throws Exception {
-        String command = visit.section("tour-stage").locator("code").textContent();
-        assertThat(command).startsWith("./warren tour --damage --user ");
-        UUID user = UUID.fromString(command.substring(command.lastIndexOf(' ') + 1));
-        assertThat(new Damage(system.broker().administrator()).ofNewest(door, Optional.of(user)))
-                .isEqualTo(3);
     }
 }

@@ -75,8 +75,9 @@ class NodeServiceIT {
                             .limit(4))
                     .containsExactlyInAnyOrder(first, first, second, second));
             try (var visit = Chromium.visit(door, new NewContextOptions())) {
-                visit.sees("services", "stockport " + second);
-                visit.screenshot("foreign", "services");
+                visit.open("#/services");
+                visit.sees("Port " + second);
+                visit.screenshot("foreign");
                 assertThat(visit.complaints()).isEmpty();
             }
 

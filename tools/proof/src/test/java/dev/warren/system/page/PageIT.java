@@ -1,19 +1,20 @@
 package dev.warren.system.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.warren.system.page.Visit.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
 import dev.warren.local.Secrets;
 import dev.warren.system.load.Edge;
-import dev.warren.system.load.Load;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.Site.Extras;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -21,234 +22,178 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** What one can do and see on the live page. */
+/** Uses the live page's actions in each role. The tests share one browser tab. */
 @OnThePage
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class PageIT {
 
-    private static final int MOST_TABS = 60;
+    private static final Duration TOKEN_LIFE = Duration.ofHours(1);
 
-    private static Rig system;
-    private static Edge door;
+    private Rig system;
+    private Edge door;
+
+    @AutoClose
     private Visit visit;
 
     @BeforeAll
-    static void start(Rig rig) {
+    void start(Rig rig) {
         system = rig;
         door = rig.edge("order-service");
-    }
-
-    @BeforeEach
-    void open() {
         visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop());
-        visit.sees("connection", "Live since");
     }
 
     @AfterEach
-    void leave_without_a_complaint_of_the_browser() {
-        List<String> complaints = visit.complaints();
-        visit.close();
-        assertThat(complaints).isEmpty();
+    void the_browser_has_logged_no_error() {
+        assertThat(visit.complaints()).isEmpty();
     }
 
     @Test
-    void sample_orders_flow_through_the_services() {
-        visit.section("sample-kind").selectOption("pm_card_visa");
-        visit.button("Place 10").click();
-        visit.sees("sample-told", "10 orders accepted.");
-        visit.sees("flow-summary", Pattern.compile("Orders per second: [0.]*[1-9][\\d.]* accepted.*median \\d+"));
-        assertThat(latest().first()).containsText("confirmed");
-        visit.screenshot("desktop", "flow");
+    void a_sample_order_is_placed_found_on_the_map_and_opened_with_the_keyboard() {
+        visit.open("#/live");
+        visit.sees("connection", "Connected");
+        visit.page().getByLabel("Scenario").selectOption("pm_card_declined");
+        visit.button("Place 1").press("Enter");
+        visit.sees("1 order placed");
+        assertThat(visit.stage("SETTLED")).containsText(Pattern.compile("Settled [1-9]"));
+
+        visit.stage("SETTLED").press("Enter");
+        Locator newest = visit.page().locator("tbody tr").first();
+        assertThat(newest).containsText("The payment was declined");
+        newest.locator("a").press("Enter");
+
+        visit.sees("order-state", "Cancelled: the payment was declined");
+        visit.sees("Credit released");
     }
 
     @Test
-    void an_order_is_opened_from_the_list_and_cancelled() throws Exception {
-        // Every call of the provider times out, so the order waits for its payment however slow the browser is.
-        door.put("/simulated-provider", Map.of("latency", "10s")).expect(200);
-        try {
-            visit.section("sample-kind").selectOption("pm_card_visa");
-            visit.button("Place 1").click();
-            latest().filter(new Locator.FilterOptions().setHasText("payment requested"))
-                    .first()
-                    .click();
-            visit.sees("order-state", "Credit reserved, payment requested");
-            visit.sees(
-                    "order-waits",
-                    Pattern.compile("payment-service to capture the payment, until [\\d:]{8} \\(.* left\\)"));
-            visit.sees("order-next", "the order is confirmed");
-            visit.screenshot("order", "order");
+    void an_operator_finds_an_order_reads_its_trace_and_fulfils_refunds_and_cancels_it() throws IOException {
+        String order = place(register(), "pm_card_visa");
+        visit.open("#find");
+        visit.page().getByRole(AriaRole.SEARCHBOX).fill("…" + order.substring(28));
+        visit.press("Enter");
+        visit.button("Clear search").waitFor();
+        visit.sees(MARKUP);
+        visit.isAccessible();
+        visit.page().locator("tbody a").click();
 
-            visit.button("Cancel the order…").click();
-            visit.inDialog("Cancel the order").click();
+        visit.act("Mark as fulfilled");
+        visit.sees("order-state", "Fulfilled");
+        visit.act("Refund", "2,50");
+        visit.sees("order-payment", "Refund of 2.50 EUR");
+        visit.button("Cancel order").press("Enter");
+        visit.press("Escape");
+        assertThat(visit.page().locator(":focus")).hasText("Cancel order");
+        visit.act("Cancel order");
+        visit.sees("order-state", "Nothing is owed");
 
-            visit.sees("order-state", "Cancelled: ");
-            visit.sees("order-timeline", "order.cancelled.v1");
-            visit.sees("order-next", "any payment is refunded");
-        } finally {
-            door.put("/simulated-provider", Map.of()).expect(200);
-        }
-    }
-
-    @Test
-    void where_the_time_of_an_order_went_is_shown_of_every_service() throws Exception {
-        String user = door.post("/users", Orders.user("Ada", "ada@example.com", "1000.00"))
-                .expect(201)
-                .get("id")
-                .asText();
-        String order = door.post("/orders", Orders.order(user, "book", 1, "12.50", "pm_card_visa"))
-                .expect(202)
-                .get("id")
-                .asText();
-        visit.section("order-id").fill(order);
-        visit.button("Open").click();
-        visit.sees("order-timeline", "order.confirmed.v1");
-        visit.section("order-trace").click();
-        visit.sees("trace-view", Pattern.compile("\\d+ spans in [\\d.]+ ms"));
+        visit.page().getByText("Open the trace").click();
+        assertThat(visit.page().locator("h1")).hasText("Trace");
+        visit.sees(Pattern.compile("\\d+ spans in [\\d.]+ m?s"));
         for (String service : system.names()) {
-            visit.sees("trace-view", service);
+            assertThat(visit.page().locator(".keys")).containsText(service);
         }
-        visit.screenshot("trace", "trace");
     }
 
     @Test
-    void an_order_that_nobody_knows_is_said_to_be_unknown() {
-        visit.section("order-id").fill(UUID.randomUUID().toString());
-        visit.button("Open").click();
-        visit.sees("order", "does not exist or belongs to another customer");
+    void an_unknown_order_is_reported_and_links_to_sections_lead_to_their_views() {
+        visit.open("#/orders/" + UUID.randomUUID());
+        visit.sees("does not exist or belongs to another customer");
+        Map.of("#flow", "Live", "#waiting", "Waiting", "#queues", "Services", "#dead-letters", "Dead letters")
+                .forEach((link, title) -> {
+                    visit.open(link);
+                    assertThat(visit.page().locator("h1")).hasText(title);
+                });
     }
 
     @Test
-    void a_service_that_dies_is_missed_and_its_return_is_seen() {
-        ServiceProcess notifications = system.service("notification-service");
-        visit.sees("services", "notification-service");
-        notifications.kill();
-        visit.sees("services", "notification-service is down");
-        visit.sees("services", "offline since");
-        visit.sees("alarms", "notification-service is down");
-        visit.sees("dead-letters-summary", "notification-service could not be queried");
-        assertThat(visit.section("dead-letters-summary")).not().containsText("No dead letters");
-        visit.screenshot("outage", "services");
+    void unhealthy_and_stopped_services_raise_alerts() throws Exception {
+        visit.open("#/services");
+        for (String service : system.names()) {
+            assertThat(visit.row(service + ".events.retry")).containsText(Pattern.compile("\\*\\d+"));
+        }
+        try (var second = new UnwellInstance(system, "notification-service");
+                var only = new UnwellInstance(system, "stock-service")) {
+            visit.sees("alerts", "2 services are unhealthy");
+            assertThat(instance(second.port())).containsText("The database is unavailable");
+            assertThat(instance(only.port())).containsText("The database is unavailable");
+            assertThat(instance(system.service("notification-service").port()))
+                    .not()
+                    .containsText("unavailable");
+        }
+        visit.sees("alerts", "stock-service is down");
+        visit.sees("No instance is running");
+        visit.isAccessible();
 
-        notifications.launch();
-        assertThat(visit.section("services")).not().containsText("is down");
-        visit.sees("services", "up, new");
-        assertThat(visit.section("alarms")).not().containsText("is down");
+        visit.open("#/dead-letters");
+        visit.sees("stock-service could not be queried");
+        assertThat(visit.section("view")).not().containsText("No parked dead letters");
+        visit.page().reload();
         system.awaitReady();
     }
 
     @Test
-    void one_instance_that_is_not_well_is_told_of_beside_another_that_is() throws Exception {
-        int first = system.service("notification-service").port();
-        try (var other = new UnwellInstance(system, "notification-service")) {
-            visit.sees("alarms", "notification-service on port %s: the database".formatted(other.port()));
-            assertThat(row("services", "port " + other.port())).containsText("the database is unavailable");
-            assertThat(row("services", "port " + first)).containsText("healthy");
-        }
-        system.awaitReady();
-    }
-
-    private Locator row(String section, String text) {
-        return visit.section(section).locator("tr").filter(new Locator.FilterOptions().setHasText(text));
-    }
-
-    @Test
-    void what_waits_where_is_told_of_every_service() {
-        for (String service : system.names()) {
-            assertThat(row("queues", service)).containsText("0");
-            assertThat(row("queues", service)).not().containsText("unknown");
-        }
-    }
-
-    @Test
-    void the_provider_is_switched() throws Exception {
+    void faults_are_injected_into_the_provider_and_reset() {
+        visit.open("#provider");
+        visit.button("Inject faults").click();
         visit.page().getByLabel("Declined payments (%)").fill("100");
-        visit.button("Apply").click();
-        visit.sees("provider-in-force", "Current settings: 100% of payments are declined");
         visit.page().getByLabel("Outage: all calls fail").check();
-        visit.button("Apply").click();
-        visit.sees("alarms", "A payment provider outage is being simulated");
-        assertThat(door.get("/simulated-provider")
-                        .expect(200)
-                        .get("declineRate")
-                        .asDouble())
+        visit.inDialog("Apply").click();
+        visit.sees("alerts", "Simulated provider outage");
+        assertThat(door.read("/simulated-provider").get("declineRate").asDouble())
                 .isEqualTo(1);
 
-        visit.button("Reset").click();
-        visit.sees("provider-in-force", "Current settings: normal operation.");
-        assertThat(visit.section("alarms")).isEmpty();
-        assertThat(door.get("/simulated-provider")
-                        .expect(200)
-                        .get("declineRate")
-                        .asDouble())
-                .isZero();
+        visit.act("Reset");
+        visit.sees("provider", "Normal");
+        assertThat(visit.section("alerts")).not().containsText("outage");
     }
 
+    /** A secured instance of order-service checks the tokens, and passes on what it does not answer itself. */
     @Test
-    void orders_are_placed_and_opened_with_the_keyboard_alone_while_others_stream_in() throws Exception {
-        visit.press("Tab");
-        assertThat(visit.focus()).contains("Skip to the orders");
-        visit.press("Enter");
-        visit.section("sample-kind").selectOption("pm_card_visa");
-        tabTo("Place 10");
-        visit.press("Enter");
-        visit.sees("sample-told", "10 orders accepted.");
-        assertThat(latest().nth(9)).containsText("confirmed");
-
-        try (var others = new Load(door).stream(1, Duration.ofMillis(100))) {
-            latest().first().focus();
-            visit.press("ArrowDown");
-            visit.press("ArrowDown");
-            String chosen = visit.focused().getAttribute("href");
-            String aboveIt = latest().first().getAttribute("href");
-            visit.sees("flow", "New orders are not added while you select one.");
-            assertThat(visit.focused()).hasAttribute("href", chosen);
-            visit.press("Enter");
-            visit.sees("order-title", "Order …" + chosen.substring(chosen.length() - 8));
-
-            assertThat(visit.page().locator("ul.latest a[href='%s']".formatted(aboveIt)))
-                    .hasCount(0);
-            assertThat(opened()).hasAttribute("href", chosen);
-            tabTo("Cancel the order…");
-            visit.press("Enter");
-            assertThat(visit.inDialog("Cancel the order")).isVisible();
-            visit.press("Escape");
-            assertThat(visit.page().locator("dialog")).hasCount(0);
-            assertThat(visit.focused()).hasText("Cancel the order…");
-        }
-    }
-
-    private void tabTo(String name) {
-        for (int tabs = 0; tabs < MOST_TABS; tabs++) {
-            visit.press("Tab");
-            if (visit.focus().equals(name)) {
-                return;
-            }
-        }
-        throw new AssertionError("%s times Tab did not reach %s".formatted(MOST_TABS, name));
-    }
-
-    /** The secured one passes on what it does not answer itself; the others ask for no token. */
-    @Test
-    void a_secured_service_is_looked_at_with_a_token() {
+    void each_role_is_offered_only_what_it_may_use() throws IOException {
         String secret = Secrets.newPassword() + Secrets.newPassword();
+        var tokens = new TokenSigner(new SigningSecret(secret), Clock.systemUTC());
         ServiceProcess secured = system.add("order-service");
-        secured.launch(
-                new Extras(List.of(), Map.of("MICRONAUT_SECURITY_ENABLED", "true", "EDGE_SECURITY_SECRET", secret)));
+        secured.launch(new Extras(
+                List.of(),
+                Map.of(
+                        "MICRONAUT_SECURITY_ENABLED", "true",
+                        "EDGE_SECURITY_SECRET", secret,
+                        "ORDERS_USUAL_WAIT", "1ms")));
+        String customer = register();
+        String paid = place(customer, "pm_card_visa");
+        place(register(), "pm_card_visa");
         secured.awaitReady();
-        try (var guest = Chromium.visit(secured, new NewContextOptions())) {
-            guest.sees("connection", "A token is required");
-            guest.section("token")
-                    .fill(new TokenSigner(new SigningSecret(secret), Clock.systemUTC())
-                            .operator("somebody", Duration.ofMinutes(5)));
-            guest.button("Use token").click();
-            guest.sees("connection", "Live since");
-            guest.sees("identity-summary", "operator until");
-            guest.sees("services", "payment-service");
+        try (var guest = Chromium.visit(secured, Chromium.calmDesktop())) {
+            guest.sees("A token is required");
+            guest.isAccessible();
+
+            signIn(guest, tokens.support("sam", TOKEN_LIFE), "Live", "Orders", "Waiting");
+            supportHelpsWithAPaidOrder(guest, paid);
+            supportHelpsWithAWaitingOrder(guest, register());
+            guest.open("#/dead-letters");
+            guest.sees("Your role cannot open this view");
+
+            signOut(guest);
+            signIn(guest, tokens.customer(UUID.fromString(customer), TOKEN_LIFE), "Live", "Orders");
+            guest.open("#/live");
+            assertThat(guest.page().locator(".latest a")).hasCount(1);
+            assertThat(guest.page().locator("main button")).hasText(new String[] {"Play animation"});
+            guest.page().locator(".latest a").click();
+            guest.sees("Paid");
+            assertThat(guest.page().locator("main button").allTextContents()).containsOnly("Cancel order", "Read");
+            assertThat(guest.section("view")).not().containsText("Notes");
+            guest.act("Cancel order");
+            guest.sees("order-state", "Cancelled");
+
+            signOut(guest);
+            signIn(guest, tokens.operator("olga", TOKEN_LIFE), "Live", "Orders", "Waiting", "Services", "Dead letters");
             assertThat(guest.complaints()).isEmpty();
         } finally {
             system.remove(secured);
@@ -256,11 +201,79 @@ class PageIT {
         system.awaitReady();
     }
 
-    private Locator latest() {
-        return visit.page().locator("ul.latest a");
+    private static void supportHelpsWithAPaidOrder(Visit support, String order) {
+        support.open("#/orders/" + order);
+        assertThat(support.page().locator("main button"))
+                .hasText(new String[] {"Cancel order", "Read", "Send again", "Add note"});
+        support.sees("Sent");
+        support.button("Read").click();
+        assertThat(support.dialog()).containsText("we have received your payment");
+        support.isAccessible();
+        support.inDialog("Close").click();
+        support.act("Send again");
+        support.act("Add note", "Called " + MARKUP);
+        support.sees("Called " + MARKUP);
+        support.isAccessible();
     }
 
-    private Locator opened() {
-        return visit.page().locator("ul.latest a[aria-current=true]");
+    private void supportHelpsWithAWaitingOrder(Visit support, String customer) throws IOException {
+        // Every call of the provider times out, so the order waits for its payment however slow the browser is.
+        door.put("/simulated-provider", Map.of("latency", "10s")).expect(200);
+        try {
+            String order = place(customer, "pm_card_visa");
+            support.open("#/live");
+            assertThat(support.stage("PAYMENT")).containsText(Pattern.compile("[1-9]\\d* waiting"));
+            support.sees("alerts", "waiting");
+            var alerts = support.section("alerts").boundingBox();
+            assertThat(support.section("view").boundingBox().y).isGreaterThanOrEqualTo(alerts.y + alerts.height);
+
+            support.open("#/waiting");
+            Locator group = support.page().locator("[data-key=PAYMENT]");
+            assertThat(group).containsText("waiting for payment");
+            assertThat(support.section("view")).not().containsText("./warren");
+            support.isAccessible();
+            group.locator("button").click();
+            support.inDialog("Resend requests").click();
+            assertThat(support.dialog()).containsText("Resent the requests of");
+            support.inDialog("Close").click();
+            group.getByText("Show orders").click();
+            support.row(order.substring(28)).locator("a").click();
+
+            support.sees("order-state", Pattern.compile("Waiting for payment-service .* The deadline is"));
+            support.act("Resend request");
+            support.act("Cancel order");
+            support.sees("order-state", "Cancelled: requested by the customer");
+        } finally {
+            door.put("/simulated-provider", Map.of()).expect(200);
+        }
+    }
+
+    private static void signIn(Visit guest, String token, String... views) {
+        guest.page().getByLabel("Token").fill(token);
+        guest.button("Sign in").click();
+        assertThat(guest.page().locator("#navigation .label")).hasText(views);
+    }
+
+    private static void signOut(Visit guest) {
+        guest.section("account").locator("button").click();
+        guest.inDialog("Sign out").click();
+    }
+
+    private Locator instance(int port) {
+        return visit.page().locator(".services li").filter(new Locator.FilterOptions().setHasText("Port " + port));
+    }
+
+    private String register() throws IOException {
+        return door.post("/users", Orders.user(MARKUP, "ada@example.com", "1000.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+    }
+
+    private String place(String user, String method) throws IOException {
+        return door.post("/orders", Orders.order(user, "book", 1, "12.50", method))
+                .expect(202)
+                .get("id")
+                .asText();
     }
 }

@@ -16,9 +16,12 @@ class PageModulesIT {
     private static final Path PAGE =
             Path.of("../../order-service/src/main/resources/page").toAbsolutePath();
 
+    private static final Path CONSOLE = Path.of("../../library/console/src/main/resources/dev/warren/console/page")
+            .toAbsolutePath();
+
     @Test
     void what_the_page_decides_without_a_browser_is_right() throws IOException {
-        var tested = NodePrograms.run("page.mjs", PAGE);
+        var tested = NodePrograms.run("page.mjs", PAGE, CONSOLE);
 
         assertThat(tested.succeeded()).as(tested.tail()).isTrue();
     }

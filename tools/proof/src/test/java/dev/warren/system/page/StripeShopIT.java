@@ -31,6 +31,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
@@ -63,10 +65,13 @@ class StripeShopIT {
     private final CheckoutPage checkout = new CheckoutPage();
 
     private void restart(Site.Extras extras) {
-        for (String service : List.of("payment-service", "order-service", "user-service")) {
-            system.service(service).stop();
-            system.service(service).launch(extras);
-        }
+        Stream.of("payment-service", "order-service", "user-service")
+                .map(system::service)
+                .parallel()
+                .forEach(service -> {
+                    service.stop();
+                    service.launch(extras);
+                });
         system.awaitReady();
     }
 
@@ -116,7 +121,7 @@ class StripeShopIT {
         door.put(payment + "/method", Map.of("paymentMethod", "pm_card_visa")).expect(202);
 
         ends(order, "Confirmed", CONFIRMED);
-        visit.sees("order-timeline", "requested customer action");
+        visit.sees("Customer action required");
     }
 
     @Test
@@ -173,8 +178,9 @@ class StripeShopIT {
                 .get("id")
                 .asText();
         orders.add(order);
+        door.post("/page/api/tour/malformed-message?orderId=" + order).expect(409);
         door.post("/orders/" + order + "/fulfill").expect(202);
-        ends(order, "Confirmed and fulfilled", CONFIRMED);
+        ends(order, "Fulfilled", CONFIRMED);
 
         door.post("/orders/" + order + "/cancel").expect(202);
 
@@ -190,9 +196,9 @@ class StripeShopIT {
         door.post("/orders/" + order + "/cancel").expect(202);
         decide(payment(order, "/status", "REFUNDED"), "/refunds/0/reference", false);
 
-        act("Mark as repaid", null);
+        visit.act("Mark as repaid");
 
-        visit.sees("order-payment", "REPAID another way");
+        visit.sees("order-payment", "Repaid another way");
         payment(order, "/status", "REFUNDED");
     }
 
@@ -215,8 +221,8 @@ class StripeShopIT {
     @Test
     void a_debit_settles_later() throws IOException {
         String order = place(user, StripeBooks.debit(user));
-        ends(order, "Waiting for the bank", "We are waiting for your payment");
-        visit.sees("order-waits", "21 days");
+        ends(order, "Waiting for the customer's bank", "We are waiting for your payment");
+        visit.sees("order-state", "in 21 d");
 
         decide(payment(order, "/status", "SETTLING"), "/providerReference", true);
 
@@ -228,22 +234,23 @@ class StripeShopIT {
             throws IOException {
         String order = place(user, "pm_card_refundFail");
         ends(order, "Confirmed", CONFIRMED);
-        act("Refund", "7,50");
+        visit.act("Refund", "7,50");
         String payment = payment(order, "/refunds/0/status", "SUCCEEDED");
         door.post(payment + "/refunds", Map.of("amount", Map.of("amount", "12.51", "currency", "EUR")))
                 .expect(409);
 
         decide(payment, "/refunds/0/reference", false);
-        visit.sees("waiting", "a refund failed");
-        act("Retry", null);
+        visit.open("#/waiting");
+        visit.row("A refund failed").locator("a[href$='%s']".formatted(order)).click();
+        visit.act("Retry");
         payment(order, "/refunds/1/status", "SUCCEEDED");
         door.post("/orders/" + order + "/cancel").expect(202);
 
         payment(order, "/refunds/2/amount/amount", "12.50");
         ends(order, "Cancelled", CONFIRMED, REFUNDED, "Your refund has not arrived", REFUNDED, CANCELLED);
-        visit.sees("order-timeline", "refunded the payment");
-        visit.sees("order-payment", "REFUNDEDpi_");
-        visit.screenshot("refunds", "order");
+        visit.sees("Payment refunded");
+        visit.sees("order-payment", Pattern.compile("pi_\\w+Refunded"));
+        visit.screenshot("refunds");
     }
 
     @Test
@@ -251,12 +258,12 @@ class StripeShopIT {
         String order = place(user, "pm_card_createDispute");
         String payment = payment(order, "/status", "DISPUTED");
         ends(order, "Confirmed", CONFIRMED);
-        visit.sees("order-payment", "OPEN: respond by");
+        visit.sees("order-payment", "Respond by");
         door.post(payment + "/refunds", Map.of()).expect(409);
 
         decide(payment, "/disputes/0/reference", false);
 
-        visit.sees("order-payment", "LOST");
+        visit.sees("order-payment", "Lost");
     }
 
     @Test
@@ -271,18 +278,18 @@ class StripeShopIT {
             assertThat(door.read("/orders?q=" + clue).findValuesAsText("id")).containsExactly(order);
         }
 
-        visit.section("find-text").fill("I am Caller@example.com");
+        visit.open("#/orders");
+        visit.page().locator("[name=q]").fill("I am Caller@example.com");
         visit.press("Enter");
-        visit.sees("found", "Ada, caller@example.com");
-        visit.section("found").locator("a").click();
-        visit.sees("order-customer", "caller@example.com");
-        visit.sees("order", "SENT");
+        visit.button("Clear search").waitFor();
+        visit.row("caller@example.com").locator("a").click();
+        visit.sees("Sent");
         visit.button("Read").click();
         visit.dialog().getByText("we have received your payment of EUR 20.00").waitFor();
         visit.inDialog("Close").click();
-        act("Send again", null);
-        act("Add a note", "<b>Called</b>");
-        visit.sees("order", "<b>Called</b>");
+        visit.act("Send again");
+        visit.act("Add note", "<b>Called</b>");
+        visit.sees("<b>Called</b>");
         ends(order, "Confirmed", CONFIRMED, CONFIRMED);
 
         door.delete("/users/" + caller).expect(202);
@@ -346,17 +353,8 @@ class StripeShopIT {
         }
     }
 
-    private void act(String action, String typed) {
-        visit.button(action + "…").click();
-        if (typed != null) {
-            visit.dialog().locator("input").fill(typed);
-        }
-        visit.inDialog(action).click();
-    }
-
     private void ends(String order, String state, String... subjects) {
-        visit.page().evaluate("id => location.hash = `#/orders/${id}`", order);
-        visit.sees("order-view", order);
+        visit.open("#/orders/" + order);
         visit.sees("order-state", state);
         await().atMost(AT_MOST)
                 .untilAsserted(() -> assertThat(system.mails().newest(100))

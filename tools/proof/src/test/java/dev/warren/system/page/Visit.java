@@ -1,14 +1,18 @@
 package dev.warren.system.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.ScreenshotOptions;
-import com.microsoft.playwright.Response;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import dev.warren.system.node.NodePrograms;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,9 @@ import java.util.regex.Pattern;
 
 /** Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted. */
 final class Visit implements AutoCloseable {
+
+    /** User-supplied text that {@link #isAccessible} would find if it became an element. */
+    static final String MARKUP = "<b id=injected>Ada</b>";
 
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
     private static final double PATIENCE_MILLIS = 60_000;
@@ -30,7 +37,6 @@ final class Visit implements AutoCloseable {
     private final BrowserContext context;
     private final Page page;
     private final List<String> complaints = new ArrayList<>();
-    private final List<Response> answers = new ArrayList<>();
 
     Visit(BrowserContext context, String url) {
         this.context = context;
@@ -43,17 +49,11 @@ final class Visit implements AutoCloseable {
             }
         });
         page.onPageError(complaints::add);
-        page.onResponse(answers::add);
         page.navigate(url);
     }
 
     Page page() {
         return page;
-    }
-
-    /** What the page consists of, as it was answered so far. */
-    List<Response> answers() {
-        return List.copyOf(answers);
     }
 
     /** Console errors and warnings, violations of the policy among them, and exceptions that nobody caught. */
@@ -86,13 +86,42 @@ final class Visit implements AutoCloseable {
         page.keyboard().press(key);
     }
 
-    /** The text of what has the focus. */
-    String focus() {
-        return (String) page.evaluate("() => document.activeElement.textContent.trim()");
+    /** Follows a link such as {@code #/orders}, and waits until its view has loaded. */
+    void open(String hash) {
+        page.locator("#navigation a").first().waitFor();
+        page.evaluate("""
+                hash => location.hash === hash || new Promise(resolve => {
+                  addEventListener("hashchange", () => resolve(true), {once: true});
+                  location.hash = hash;
+                })""", hash);
+        page.locator("#view > .stack:not([aria-busy])").waitFor();
     }
 
-    Locator focused() {
-        return page.locator(":focus");
+    /** Selects an action, types into its dialog, confirms it and waits until it has succeeded. */
+    void act(String action, String... typed) {
+        button(action).click();
+        for (String text : typed) {
+            dialog().locator("input").fill(text);
+        }
+        inDialog(action).click();
+        assertThat(page.locator("dialog")).hasCount(0);
+    }
+
+    /** Returns a node of the saga map. */
+    Locator stage(String name) {
+        return page.locator("[data-stage=%s]".formatted(name));
+    }
+
+    Locator row(String text) {
+        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    void sees(String text) {
+        sees("view", text);
+    }
+
+    void sees(Pattern text) {
+        sees("view", text);
     }
 
     void sees(String id, String text) {
@@ -108,27 +137,23 @@ final class Visit implements AutoCloseable {
         page.screenshot(new ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")));
     }
 
-    /** The same with that section on top. */
-    void screenshot(String name, String section) {
-        section(section).evaluate("it => it.scrollIntoView({block: 'start'})");
-        screenshot(name);
-    }
-
-    /** All of it from the top, as what sticks there would stick in its middle otherwise. */
-    void screenshotOfAll(String name) {
-        page.evaluate("scrollTo(0, 0)");
-        page.screenshot(new ScreenshotOptions()
-                .setPath(SCREENSHOTS.resolve(name + ".png"))
-                .setFullPage(true));
-    }
-
-    /** What axe-core finds wrong with the page as it is: the rule, and where. */
-    @SuppressWarnings("unchecked") // a list of texts is what the script answers
-    List<String> barriers(String axe) {
-        page.evaluate(axe);
-        return (List<String>) page.evaluate("""
-                async () => (await axe.run()).violations.map(({id, nodes}) =>
-                  `${id}: ${nodes.map(({target, failureSummary}) => `${target}: ${failureSummary}`).join("; ")}`)""");
+    /** Checks that axe-core finds nothing, that nothing is cut off, and that no {@link #MARKUP} became an element. */
+    void isAccessible() {
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            try {
+                page.evaluate(Files.readString(NodePrograms.file("axe-core/axe.min.js")));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        assertThat((List<?>) page.evaluate("""
+                async () => [
+                  ...(await axe.run({resultTypes: ["violations"]})).violations
+                    .map(({id, nodes}) => `${id}: ${nodes[0].html}: ${nodes[0].failureSummary}`),
+                  ...[...document.querySelectorAll("html, .card")].filter(it => it.scrollWidth > it.clientWidth + 1)
+                    .map(it => `cut off: ${it.textContent.slice(0, 80)}`),
+                  ...[...document.querySelectorAll("#injected")].map(it => `markup: ${it.parentElement.outerHTML}`),
+                ]""")).isEmpty();
     }
 
     @Override

@@ -1,0 +1,120 @@
+package dev.warren.orders.page;
+
+import dev.warren.edge.paging.Page;
+import dev.warren.edge.paging.PageRequest;
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import dev.warren.events.CancellationReason;
+import dev.warren.events.OrderId;
+import dev.warren.events.OrderItem;
+import dev.warren.events.UserId;
+import dev.warren.messaging.database.Sql;
+import dev.warren.orders.saga.Order;
+import dev.warren.orders.storage.Orders;
+import dev.warren.orders.storage.Orders.Condition;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Hidden;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/** Counts and lists the orders at the nodes of the saga map. Customers get only their own orders. */
+@Hidden
+@Controller("/page/api")
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
+@ExecuteOn(TaskExecutors.BLOCKING)
+class MapController {
+
+    /** Reads only the unsettled orders, through their two partial indexes. */
+    private static final String COUNTS = "select count(*) as total, %s from orders"
+                    .formatted(Stage.WAITING.stream()
+                            .map(it ->
+                                    "count(*) filter (where %1$s) as %2$s_count, min(updated_at) filter (where %1$s) as %2$s_since"
+                                            .formatted(it.condition, it))
+                            .collect(Collectors.joining(", ")))
+            + " where (deadline is not null or outstanding <> 'NOTHING') and ";
+
+    private final Orders orders;
+    private final DataSource database;
+
+    MapController(Orders orders, DataSource database) {
+        this.orders = orders;
+        this.database = database;
+    }
+
+    /** @param since the oldest change among these orders; null if there are none */
+    @Introspected
+    record Count(Stage stage, long orders, @Nullable Instant since) {}
+
+    /** @param total the number of unsettled orders, each of which is counted once */
+    @Introspected
+    record Counts(long total, List<Count> stages) {}
+
+    @Get("/stages")
+    Counts stages(Caller caller) throws SQLException {
+        Condition visible = visibleTo(caller);
+        return Sql.select(
+                        database,
+                        COUNTS + visible.sql(),
+                        row -> {
+                            var stages = new ArrayList<Count>();
+                            for (Stage stage : Stage.WAITING) {
+                                stages.add(new Count(stage, row.number(stage + "_count"), row.time(stage + "_since")));
+                            }
+                            return new Counts(row.number("total"), stages);
+                        },
+                        visible.values().toArray())
+                .getFirst();
+    }
+
+    /** A line of the page's order lists. */
+    @Introspected
+    record Line(
+            OrderId id,
+            UserId userId,
+            List<OrderItem> items,
+            Money total,
+            Stage stage,
+            @Nullable CancellationReason reason,
+            Instant placedAt) {
+
+        static Line of(Order order) {
+            var placed = order.purchase().placed();
+            return new Line(
+                    order.id(),
+                    placed.userId(),
+                    placed.items(),
+                    placed.total(),
+                    Stage.of(order).getFirst(),
+                    order instanceof Order.Cancelled cancelled ? cancelled.reason() : null,
+                    order.progress().placedAt());
+        }
+    }
+
+    @Get("/orders")
+    Page<Line> orders(@QueryValue(defaultValue = "PLACED") Stage stage, PageRequest page, Caller caller)
+            throws SQLException {
+        Condition which = visibleTo(caller).and(Condition.of(stage.condition));
+        return Page.of(
+                        orders.page(which, page.after(), page.limit() + 1),
+                        page,
+                        it -> it.id().value())
+                .map(Line::of);
+    }
+
+    private static Condition visibleTo(Caller caller) {
+        return new Orders.Which(caller.only(), Optional.empty(), Optional.empty()).condition();
+    }
+}

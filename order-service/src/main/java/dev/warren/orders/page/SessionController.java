@@ -1,0 +1,36 @@
+package dev.warren.orders.page;
+
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.security.annotation.Secured;
+import io.micronaut.security.authentication.Authentication;
+import io.swagger.v3.oas.annotations.Hidden;
+
+/** Returns the caller's role. The page cannot read it from the token, because claim and role names are configurable. */
+@Hidden
+@Controller("/page/api/session")
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
+class SessionController {
+
+    /** @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured */
+    @Introspected
+    record Session(String user, String role, boolean secured) {}
+
+    @Get
+    Session session(HttpRequest<?> request, Caller caller) {
+        return request.getUserPrincipal(Authentication.class)
+                .map(token -> new Session(caller.name(), role(token), true))
+                .orElseGet(() -> new Session(caller.name(), "operator", false));
+    }
+
+    private static String role(Authentication token) {
+        if (token.getRoles().contains(Roles.OPERATOR)) {
+            return "operator";
+        }
+        return token.getRoles().contains(Roles.SUPPORT) ? "support" : "customer";
+    }
+}

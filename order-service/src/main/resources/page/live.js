@@ -1,0 +1,85 @@
+// The Live view: summary figures, the saga map, the tour and the latest orders.
+import {api} from "./api.js";
+import {h} from "./console/dom.js";
+import {duration, number, rate} from "./console/format.js";
+import {refresh} from "./console/live.js";
+import {badge, button, card, detail, empty, figure, heading, mono} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {dots} from "./dots.js";
+import {sagaMap} from "./map.js";
+import {stageBadge} from "./order-words.js";
+import {sampleOrders} from "./sample.js";
+import {oneIn} from "./sampling.js";
+import {guidedTour} from "./tour.js";
+import {clock, money, shortId} from "./words.js";
+
+const LATEST = 7;
+const KEPT_READINGS = 60;
+
+const CONNECTION = {
+  connecting: ["Connecting", ""], connected: ["Connected", "good"], waiting: ["Reconnecting", "bad"], refused: ["Signed out", "bad"], hidden: ["Paused", ""],
+};
+
+let isPaused = matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+export function liveView({session, feed, counted}) {
+  const samples = session.isOperator && sampleOrders();
+  const tour = session.isOperator && guidedTour();
+  let inProgress = [];
+  let latest = [];
+
+  return {
+    title: "Live",
+    interval: 1000,
+    close: counted.onMove(dots(counted, () => isPaused)),
+    async load() {
+      if (tour) tour.check();
+      const [counts, {items}] = await Promise.all([api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`)]);
+      inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
+      // The list stands still while the user chooses from it, so that a click does not open another order.
+      const isChoosing = document.querySelector(".latest:is(:hover, :focus-within)");
+      latest = isChoosing ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
+      return counts;
+    },
+    render: ({stages}) => [
+      heading("Live", {
+        about: session.isStaff ? "Orders as they move through the services." : "Your orders as they move through the shop.",
+        status: h("span", {id: "connection"}, badge(...CONNECTION[feed.state().name])),
+        actions: samples && samples.controls(),
+      }),
+      figures(counted, inProgress),
+      h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
+        card("Order saga", [sagaMap(counted, stages), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
+        h("div", {class: "stack"},
+          tour && tour.card(),
+          card("Latest orders", latestOrders(latest, session), h("a", {href: link("orders")}, "All orders")))),
+    ],
+  };
+}
+
+function togglePause() {
+  isPaused = !isPaused;
+  refresh();
+}
+
+function figures(counted, inProgress) {
+  const median = counted.latency(0.5);
+  return h("div", {class: "figures"},
+    figure("Placed", rate(counted.rate("PLACED")), "per second", counted.arrivals("PLACED")),
+    figure("Median time", median === null ? "–" : duration(median),
+      median === null ? "no recent orders" : `p99 ${duration(counted.latency(0.99))}`, counted.medians(), "info"),
+    figure("In progress", number(inProgress.at(-1)), inProgress.at(-1) === 1 ? "order" : "orders", inProgress, "warn"),
+    figure("Cancelled", rate(counted.rate("CANCELLED")), "per second", counted.arrivals("CANCELLED"), "bad"));
+}
+
+function legend(counted) {
+  const sampled = oneIn(counted.rate("PLACED", 3));
+  return h("p", {class: "legend"}, `Select a step to list its orders. Totals count from ${clock(counted.since())}. `,
+    !isPaused && (sampled === 1 ? "Each dot is an order in slow motion." : `The dots show 1 order in ${sampled}, in slow motion.`));
+}
+
+function latestOrders(orders, {isOperator}) {
+  if (orders.length === 0) return empty("No orders yet", isOperator ? "Place some sample orders, or start the tour." : "New orders appear here.", "box");
+  return h("ul", {class: "latest"}, orders.map((order) => h("li", {"data-key": order.id},
+    h("a", {href: link(`orders/${order.id}`)}, h("div", null, mono(shortId(order.id)), detail(money(order.total))), stageBadge(order)))));
+}

@@ -1,0 +1,58 @@
+// The cards of an order's customer, emails and support notes.
+import {api} from "./api.js";
+import {blank, partCard} from "./cards.js";
+import {ask, field, inform} from "./console/dialog.js";
+import {h} from "./console/dom.js";
+import {badge, button, detail, facts, notice, time} from "./console/parts.js";
+import {because, clock, money, sentence, shortId} from "./words.js";
+
+const EMAIL_STATES = {
+  WAITING_FOR_ADDRESS: ["Waiting for an address", "warn"],
+  SENDING: ["Sending", "info"],
+  SENT: ["Sent", "good"],
+  FAILED: ["Failed", "bad"],
+  SKIPPED: ["Skipped", ""],
+};
+
+export const customerCard = (user) => partCard("Customer", user, ({name, email, credit}) => facts([
+  ["Name", name],
+  ["Email", email],
+  ["Available credit", Number(credit.limit.amount) === 0 ? null : [money(credit.available), detail(`of ${money(credit.limit)}`)]],
+]));
+
+export const emailsCard = (emails, {isStaff}) => partCard("Emails", emails, ({items}) => (items.length === 0
+  ? blank("No emails yet.")
+  : h("ul", {class: "rows"}, items.toSorted((a, b) => Date.parse(a.updatedAt) - Date.parse(b.updatedAt)).map((it) => email(it, isStaff)))));
+
+function email({id, template, channel, status, reason, updatedAt}, isStaff) {
+  const [state, tone] = EMAIL_STATES[status] ?? [status];
+  const resend = () => ask({
+    title: "Send the email again?",
+    text: "The email is sent to the customer's current address.",
+    confirm: "Send again",
+    perform: () => api.post(`/notifications/${id}/resend`),
+  });
+  return h("li", {class: "wrapping", "data-key": id},
+    h("div", null,
+      h("strong", null, sentence(template.replaceAll("-", " "))), " ", badge(channel === "record" && status === "SENT" ? "Recorded" : state, tone),
+      detail([time(updatedAt), reason && ` · ${because(reason)}`])),
+    h("span", {class: "buttons-row"}, button("Read", () => read(id)), isStaff && button("Send again", resend)));
+}
+
+const read = (id) => api.get(`/notifications/${id}/text`).then(
+  ({subject, text}) => inform(subject, h("p", {class: "prose"}, text)),
+  (problem) => inform("The email cannot be shown", notice("bad", problem.message)));
+
+export function notesCard(notes, order) {
+  const add = () => ask({
+    title: "Add a note to this order",
+    text: "Notes are visible to support staff and operators. They are deleted when the customer's data is erased.",
+    fields: field("Note", "text", {required: true}),
+    confirm: "Add note",
+    perform: ({text}) => api.post(`/users/${order.userId}/notes`, {orderId: order.id, text}),
+  });
+  const note = ({text, byWhom, at, orderId}) => h("li", null, h("div", null, h("p", {class: "prose"}, text),
+    detail(`${byWhom} · ${clock(at)}${orderId === order.id ? "" : ` · order ${shortId(orderId)}`}`)));
+  return partCard("Notes", notes, ({items}) => (items.length ? h("ul", {class: "rows"}, items.map(note)) : blank("No notes about this customer.")),
+    button("Add note", add));
+}

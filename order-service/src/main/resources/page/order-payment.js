@@ -1,0 +1,87 @@
+// The card of an order's payment, with its refunds and disputes.
+import {api} from "./api.js";
+import {blank, partCard} from "./cards.js";
+import {ask, field} from "./console/dialog.js";
+import {h} from "./console/dom.js";
+import {badge, button, detail, mono} from "./console/parts.js";
+import {because, clock, money, sentence} from "./words.js";
+
+const PAYMENTS = {
+  TOMBSTONE: ["Not charged", ""],
+  CAPTURING: ["Being charged", "info"],
+  AWAITING_CUSTOMER: ["Waiting for the customer", "warn"],
+  SETTLING: ["Waiting for the bank", "warn"],
+  CAPTURED: ["Paid", "good"],
+  DECLINED: ["Not charged", "bad"],
+  REFUNDING: ["Being refunded", "info"],
+  REFUND_PENDING: ["Refund on its way", "info"],
+  REFUNDED: ["Refunded", ""],
+  REFUND_FAILED: ["Refund failed", "bad"],
+  DISPUTED: ["Disputed", "bad"],
+  UNRESOLVED: ["Outcome unknown", "bad"],
+};
+
+const REFUNDS = {
+  ASKED: ["Requested", "info"],
+  PENDING: ["On its way", "info"],
+  SUCCEEDED: ["Completed", "good"],
+  FAILED: ["Failed", "bad"],
+  WITHDRAWN: ["Withdrawn", "", "The provider showed a dispute or other refunds"],
+  CANCELLED: ["Cancelled", "warn", "Cancelled at the provider"],
+  REPLACED: ["Replaced", "", "It failed, and a new refund replaced it"],
+  REPAID: ["Repaid another way", "good"],
+};
+
+const CUSTOMER_ACTIONS = {AUTHENTICATE: "authenticate", CHOOSE_ANOTHER_METHOD: "choose another card"};
+
+export const paymentBadge = ({status}) => badge(...PAYMENTS[status] ?? [status]);
+
+export const paymentCard = (payments, order, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
+  if (!payment) return blank(Number(order.total.amount) === 0 ? "A free order needs no payment." : "No payment has been requested.");
+  const buttons = isOperator ? actions(payment, order) : [];
+  return h("ul", {id: "order-payment", class: "rows"},
+    line("Payment", payment.amount, paymentBadge(payment), explanation(payment), payment.captureReference),
+    payment.refunds.map(({amount, status, reference}) => {
+      const [state, tone, text] = REFUNDS[status] ?? [status];
+      return line("Refund", amount, badge(state, tone), text, reference);
+    }),
+    payment.disputes.map(dispute),
+    buttons.length > 0 && h("li", null, h("span", {class: "buttons-row"}, buttons)));
+});
+
+const line = (kind, amount, status, text, reference) => h("li", null,
+  h("div", null, h("strong", null, `${kind} of ${money(amount)}`), text && detail(text), reference && detail(mono(reference))), h("span", null, status));
+
+const explanation = ({action, until, reason}) =>
+  (action ? `The customer must ${CUSTOMER_ACTIONS[action]} by ${clock(until)}` : reason && sentence(because(reason)));
+
+function dispute({amount, outcome, status, until, reference}) {
+  if (outcome) return line("Dispute", amount, outcome === "WON" ? badge("Won", "good") : badge("Lost", "bad"), null, reference);
+  return line("Dispute", amount, badge("Open", "warn"), status?.endsWith("under_review") ? "Under review" : `Respond by ${clock(until)}`, reference);
+}
+
+function actions({id, status, amount, refunds}, order) {
+  const refund = button("Refund", () => ask({
+    title: "Refund this payment?",
+    text: `The customer paid ${money(amount)}. A refund does not change the status of the order.`,
+    fields: field(`Amount in ${amount.currency}`, "amount", {inputmode: "decimal", required: true}),
+    confirm: "Refund",
+    // A second attempt without a new refund in between is the same refund.
+    perform: (form) => api.post(`/payments/${id}/refunds`, {amount: {amount: form.amount.trim().replace(",", "."), currency: amount.currency}},
+      {"Idempotency-Key": `page-${refunds.length}`}),
+  }));
+  const retry = button("Retry", () => ask({
+    title: "Retry at the payment provider?",
+    text: "Check the provider's records first. Retry only if the money has not already been charged or refunded in another way.",
+    confirm: "Retry",
+    perform: () => api.post(`/payments/${id}/retry`),
+  }));
+  const repaid = button("Mark as repaid", () => ask({
+    title: "Mark the refund as repaid?",
+    text: "Do this only if the customer has received the money another way. No money moves.",
+    confirm: "Mark as repaid",
+    perform: () => api.post(`/payments/${id}/repaid`),
+  }));
+  const isStillOwed = order.status === "CANCELLED" && refunds.some((it) => it.status === "CANCELLED");
+  return {CAPTURED: isStillOwed ? [refund, repaid] : [refund], REFUND_FAILED: [retry, repaid], UNRESOLVED: [retry]}[status] ?? [];
+}

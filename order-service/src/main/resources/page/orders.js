@@ -1,0 +1,81 @@
+// The Orders view: all orders, those at one node of the map, those that wait for one cause, or the result of a search.
+import {api, tryGet} from "./api.js";
+import {h} from "./console/dom.js";
+import {query} from "./console/format.js";
+import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
+import {link} from "./console/shell.js";
+import {NODES} from "./journey.js";
+import {stageBadge} from "./order-words.js";
+import {because, money, sentence, shortId} from "./words.js";
+
+const LIMIT = 25;
+
+export function ordersView({session, parameters}) {
+  const {q, waiting, stage = "PLACED", cursor} = parameters;
+  const isSearch = Boolean(q || waiting);
+  const path = isSearch ? `/orders?${query({q, waiting, cursor, limit: LIMIT})}` : `/page/api/orders?${query({stage, cursor, limit: LIMIT})}`;
+  // Each search is written to the audit log, and no index finds fulfilled orders, so neither is repeated.
+  const isLive = !q && stage !== "FULFILLED";
+  const customers = new Map();
+  let page;
+
+  async function loadCustomers() {
+    const unknown = new Set(page.items.map((it) => it.userId).filter((id) => !customers.has(id)));
+    await Promise.all([...unknown].map(async (id) => customers.set(id, (await tryGet(`/users/${id}`)).data)));
+  }
+
+  return {
+    title: "Orders",
+    async load() {
+      if (page && (!isLive || document.querySelector("#view tbody:is(:hover, :focus-within)"))) return {};
+      try {
+        page = await api.get(path);
+      } catch (problem) {
+        // The user must be able to correct a search that was refused.
+        if (!q || problem.status < 400 || problem.status >= 500) throw problem;
+        page = {items: [], refusal: problem.message};
+      }
+      if (session.isStaff) await loadCustomers();
+      return {};
+    },
+    render: () => [
+      heading("Orders", {about: session.isStaff ? "The newest orders are listed first." : "Your orders, the newest first."}),
+      h("div", {class: "filters"},
+        session.isStaff && searchForm(q),
+        isSearch ? button(q ? "Clear search" : "Show all orders", () => (location.hash = link("orders"))) : stageChoice(stage)),
+      card(waiting && "Orders that have waited longer than usual", page.items.length ? orderTable(page.items, session.isStaff && customers) : nothing(page, isSearch, stage)),
+      pager(page, parameters, (changed) => link("orders", changed)),
+    ],
+  };
+}
+
+function searchForm(text) {
+  const label = "Email, name, amount, date or ID";
+  function onsubmit(event) {
+    event.preventDefault();
+    location.hash = link("orders", {q: new FormData(event.target).get("q").trim() || null});
+  }
+  return h("form", {class: "finder", role: "search", onsubmit},
+    h("input", {name: "q", type: "search", value: text, autocomplete: "off", spellcheck: "false", placeholder: label, "aria-label": label}),
+    h("button", {class: "primary"}, "Find"));
+}
+
+const stageChoice = (stage) =>
+  h("select", {"aria-label": "Step", onchange: ({target}) => (location.hash = link("orders", {stage: target.value}))},
+    Object.entries(NODES).map(([value, {list}]) => h("option", {value, selected: value === stage}, list)));
+
+function nothing({refusal}, isSearch, stage) {
+  if (refusal) return empty("This search is not possible", refusal, "alert");
+  if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date or the end of an order ID.", "search");
+  return stage === "PLACED" ? empty("No orders yet", "New orders appear here.", "box") : empty("No orders at this step", "Choose another step to see its orders.", "box");
+}
+
+const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
+  {title: "Order", cell: (it) => [h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))), detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", "))]},
+  customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},
+  {title: "Status", cell: (it) => [stageBadge(it), it.reason && detail(sentence(because(it.reason)))]},
+  {title: "Total", kind: "number", cell: (it) => money(it.total)},
+  {title: "Placed", kind: "short", cell: (it) => time(it.placedAt)},
+], orders, (it) => it.id));
+
+const customer = (user, id) => (user ? [user.name, detail(user.email)] : h("span", {class: "muted"}, `User ${shortId(id)}`));

@@ -1,0 +1,97 @@
+// Watches the system in the background, as far as the user's role allows, for the alerts and the Services view.
+import {tryGet} from "./api.js";
+import {h} from "./console/dom.js";
+import {plural} from "./console/format.js";
+import {icon} from "./console/icons.js";
+import {link} from "./console/shell.js";
+import {inWords, WELL} from "./health.js";
+import {SERVICES} from "./journey.js";
+import {waitingTitle} from "./waiting.js";
+
+const INTERVAL_MILLIS = 3000;
+
+/** The gateway's codes for an instance that gave no response. */
+const NO_RESPONSE = ["NO_INSTANCE", "BAD_GATEWAY", "GATEWAY_TIMEOUT"];
+
+/** A status is {waiting, services, provider, problem}. A service is {name, foreign, instances, parked}; each instance has a `health` in words. */
+export function watchStatus({isStaff, isOperator}, onChange) {
+  const names = new Set(SERVICES);
+  let latest = {waiting: [], services: []};
+  let reading = null;
+  let timer;
+
+  async function readServices() {
+    const {data, problem} = await tryGet("/services");
+    if (problem) return {problem};
+    const instances = await Promise.all(data.items.map(withHealth));
+    // A service stays in the list when its last instance stops, unless it only registered over HTTP.
+    instances.filter((it) => !it.foreign).forEach((it) => names.add(it.name));
+    return {
+      problem: null,
+      services: [...new Set([...names, ...instances.map((it) => it.name)])].map((name) => {
+        const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
+        return {name, foreign: !names.has(name), instances: own, parked: Math.max(0, ...own.map((it) => it.parked ?? 0))};
+      }),
+    };
+  }
+
+  async function readAll() {
+    const [waiting, services, provider] = await Promise.all([tryGet("/orders/waiting"), isOperator && readServices(), isOperator && tryGet("/simulated-provider")]);
+    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, provider};
+    onChange();
+    return latest;
+  }
+
+  function read() {
+    clearTimeout(timer);
+    return reading ??= readAll().finally(() => {
+      reading = null;
+      timer = setTimeout(poll, INTERVAL_MILLIS);
+    });
+  }
+
+  function poll() {
+    if (document.hidden) timer = setTimeout(poll, INTERVAL_MILLIS);
+    else read();
+  }
+
+  const first = isStaff && read();
+  return {read, latest: () => latest, known: async () => (await first, latest)};
+}
+
+/** Asks each instance by its id, because a healthy instance could otherwise answer for an unhealthy one. */
+async function withHealth(instance) {
+  if (instance.foreign) return {...instance, health: instance.ready ? WELL : "not ready"};
+  const {data, problem} = await tryGet(`/services/${instance.id}/health`);
+  // An unhealthy instance sends its details with status 503.
+  const health = data ?? (problem.body?.details && problem.body);
+  if (health) return {...instance, health: inWords(health), parked: health.details?.messaging?.details?.deadLetters};
+  return {...instance, health: !problem.status || NO_RESPONSE.includes(problem.body.code) ? "not responding" : problem.message};
+}
+
+export const isHealthy = ({instances}) => instances.length > 0 && instances.every((it) => it.health === WELL);
+
+const sum = (numbers) => numbers.reduce((total, it) => total + it, 0);
+
+/** Returns the number of things that need attention, by the path of their view. */
+export const counts = ({waiting, services}) => ({
+  waiting: sum(waiting.map((it) => it.orders)),
+  services: services.filter((it) => !isHealthy(it)).length,
+  "dead-letters": sum(services.map((it) => it.parked)),
+});
+
+export function alerts(status) {
+  const {waiting, services, provider} = status;
+  const count = counts(status);
+  const alert = (tone, path, text) => h("a", {class: tone, href: link(path)}, icon("alert"), text);
+  const down = services.filter((it) => it.instances.length === 0);
+  const unhealthy = services.filter((it) => it.instances.length > 0 && !isHealthy(it));
+  const named = (list, state) => (list.length === 1 ? `${list[0].name} is ${state}` : `${list.length} services are ${state}`);
+  return [
+    down.length > 0 && alert("bad", "services", named(down, "down")),
+    unhealthy.length > 0 && alert("bad", "services", named(unhealthy, "unhealthy")),
+    count["dead-letters"] > 0 && alert("bad", "dead-letters", `${plural(count["dead-letters"], "dead letter")} parked`),
+    provider?.data?.outage && alert("warn", "services", "Simulated provider outage"),
+    waiting.length > 0 && alert("warn", "waiting", waiting.length === 1 ? waitingTitle(waiting[0]) : `${plural(count.waiting, "order")} waiting`),
+  ];
+}
