@@ -5,13 +5,14 @@ import {plural} from "./console/format.js";
 export const WELL = "healthy";
 
 /** What is not as it should be, most important first; "well" if nothing is. `health` is the body of /health. */
-export function inWords({ status = "UNKNOWN", details = {} }) {
-  const told = details.messaging?.details;
+export function inWords({ status = "UNKNOWN", details }) {
+  // A secured instance gives no details to a caller without a token.
+  const told = details?.messaging?.details;
   const troubles = told && typeof told === "object" ? ofMessaging(told) : told ? [String(told)] : [];
   if (troubles.length > 0) {
     return troubles.join("; ");
   }
-  return status === "UP" ? WELL : `reports status ${status}${ofOthers(details)}`;
+  return status === "UP" ? WELL : `reports status ${status}${ofOthers(details ?? {})}`;
 }
 
 function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, consuming = "yes", ...others }) {

@@ -14,6 +14,7 @@ const { EDGES, NODES, move, stageOf } = await import("./page-under-test/journey.
 const { NARROW, WIDE } = await import("./page-under-test/map-layout.js");
 const { eventInWords, orderInWords } = await import("./page-under-test/order-words.js");
 const { missingInWords, ticks } = await import("./page-under-test/trace.js");
+const { inWords } = await import("./page-under-test/health.js");
 const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
 const { causeOf, deadLetterSource } = await import("./page-under-test/dead-letters.js");
@@ -220,6 +221,10 @@ test("an order's state is described in words, whatever it is", () => {
   assert.equal(orderInWords(orders[4]).why, "Cancelled: the payment was declined");
   assert.equal(eventInWords("payment.captured.v1").service, "payment-service");
   assert.equal(eventInWords("points.earned.v1").title, "points.earned.v1");
+});
+
+test("health without details is described by its status", () => {
+  assert.deepEqual(["UP", "DOWN"].map((status) => inWords({ status, details: null })), ["healthy", "reports status DOWN"]);
 });
 
 test("each service that is missing from a trace is named once", () => {
