@@ -234,10 +234,14 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
+        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), reason, left);
+        return say(cancelled, cancellation(cancelled));
+    }
+
+    /** Not for a free order, because the event requires a positive total. */
+    private static OrderCancelled cancellation(Cancelled it) {
         var order = it.purchase();
-        return say(
-                new Cancelled(order, it.progress().next(now), reason, left),
-                new OrderCancelled(order.id(), order.userId(), order.total(), reason));
+        return new OrderCancelled(order.id(), order.userId(), order.total(), it.reason());
     }
 
     /**
@@ -246,15 +250,14 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
      */
     private static Decision<Order, Void> resend(Cancelled it, Instant now) {
         var order = it.purchase();
-        var cancelled = new OrderCancelled(order.id(), order.userId(), order.total(), it.reason());
         return switch (it.outstanding()) {
             case NOTHING -> nothingToResend(it);
-            case RELEASE -> say(it.again(now), cancelled);
+            case RELEASE -> say(it.again(now), cancellation(it));
             case REFUND, RELEASE_AND_REFUND -> {
                 var once = it.again(now);
                 var twice = once.again(now);
                 yield Decision.<Order, Void>become(twice)
-                        .publish(cancelled, once.progress().sequence(), now)
+                        .publish(cancellation(it), once.progress().sequence(), now)
                         .publish(paymentRequested(order), twice.progress().sequence(), now);
             }
         };

@@ -85,8 +85,7 @@ class SagaMapTest {
             if (saga.decide(state, input, now) instanceof Decided<Order, Void> decided) {
                 Order next = decided.state();
                 record(state, next);
-                // A free order has its own way to be cancelled, and none after that.
-                boolean isFree = next.purchase().total().isZero() && !(next instanceof Order.Cancelled);
+                boolean isFree = next.purchase().total().isZero();
                 if (explored.add(Stage.of(next) + " " + isFree)) {
                     explore(next, now.plus(Duration.ofDays(1)));
                 }
