@@ -128,7 +128,9 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
 
     @Override
     public boolean hasDeadlineBefore(Recipient recipient, Instant time) {
-        return recipient.notifications().values().stream().map(NotificationRows::deadline).anyMatch(it -> it != null && it.isBefore(time));
+        return recipient.notifications().values().stream()
+                .map(NotificationRows::deadline)
+                .anyMatch(it -> it != null && it.isBefore(time));
     }
 
     @Override

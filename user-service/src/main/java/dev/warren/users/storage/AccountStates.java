@@ -73,8 +73,8 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
         for (User user : users.get()) {
             accounts.put(user.id(), new Account(user.id(), user, Map.of()));
         }
-        reserved.forEach((userId, reservations) -> accounts.put(
-                        userId, new Account(userId, of(userId, accounts).user(), reservations)));
+        reserved.forEach((userId, reservations) ->
+                accounts.put(userId, new Account(userId, of(userId, accounts).user(), reservations)));
         replays.forEach((asked, first) ->
                 accounts.put(asked, of(first.userId(), accounts).with(first)));
         return accounts;

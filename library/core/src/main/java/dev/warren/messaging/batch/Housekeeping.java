@@ -234,8 +234,8 @@ final class Housekeeping<S, I> {
                     && publishing
                     && backlog.messages() == 0
                     && states.due(transaction, now.plus(FAR), 1).isEmpty();
-            deadlinesExpected =
-                    !foundNothing && !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
+            deadlinesExpected = !foundNothing
+                    && !states.due(transaction, now.plus(AHEAD), 1).isEmpty();
             overdue = deadlinesExpected
                     ? states.due(transaction, now, OVERDUE_COUNTED).size()
                     : 0;

@@ -76,11 +76,11 @@ public final class Table<T> {
         String into = "insert into %s (%s) ".formatted(name, each(written, "%s"));
         this.insert = new Variants(
                 into + "values (%s)".formatted(each(written, "?::%2$s")),
-                // In the order of the keys: two instances that insert the same rows meet at the first and not crosswise.
+                // In the order of the keys: two instances that insert the same rows meet at the first and not
+                // crosswise.
                 into + "select * from unnest(%s) order by 1".formatted(each(written, "?::%2$s[]")));
         String from = "update %1$s set %2$s from %%s as new (%3$s) where %1$s.%4$s = new.%4$s"
-                .formatted(
-                        name, each(updated.subList(1, updated.size()), "%1$s = new.%1$s"), each(updated, "%s"), key);
+                .formatted(name, each(updated.subList(1, updated.size()), "%1$s = new.%1$s"), each(updated, "%s"), key);
         this.update = new Variants(
                 from.formatted("(values (%s))".formatted(each(updated, "?::%2$s"))),
                 from.formatted("unnest(%s)".formatted(each(updated, "?::%2$s[]"))));
@@ -206,6 +206,8 @@ public final class Table<T> {
     /** The same text that the driver sends for an element of an array. */
     private static Sql.Text text(@Nullable Object value) {
         return new Sql.Text(
-                value instanceof byte[] bytes ? "\\x" + HexFormat.of().formatHex(bytes) : Objects.toString(value, null));
+                value instanceof byte[] bytes
+                        ? "\\x" + HexFormat.of().formatHex(bytes)
+                        : Objects.toString(value, null));
     }
 }

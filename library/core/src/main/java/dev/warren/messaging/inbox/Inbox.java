@@ -43,7 +43,8 @@ public class Inbox {
         }
         Sql.Reader<UUID> id = row -> row.id("message_id");
         var inserted = ids.size() == 1
-                ? Sql.deferSelect(transaction, INSERT_ONE, id, now, ids.iterator().next())
+                ? Sql.deferSelect(
+                        transaction, INSERT_ONE, id, now, ids.iterator().next())
                 : Sql.deferSelect(transaction, INSERT, id, now, Sql.ids(ids));
         return () -> new HashSet<>(inserted.get());
     }

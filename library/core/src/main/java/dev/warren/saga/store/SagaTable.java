@@ -146,22 +146,23 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         var sagas = changes.stream().map(Change::after).toList();
         var columns = changes.stream().map(this::columns).toList();
         return new Object[] {
-                texts(sagas, it -> it.key().saga()),
-                texts(sagas, it -> it.key().key()),
-                texts(sagas, StoredSaga::status),
-                texts(sagas, StoredSaga::step),
-                times(sagas, StoredSaga::since),
-                times(sagas, StoredSaga::deadline),
-                times(
-                        sagas,
-                        it -> it.status().isActive()
-                                ? null
-                                : it.since().plus(program(it).retention())),
-                texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
-                texts(columns, Program.Columns::data),
-                texts(columns, Program.Columns::progress),
-                texts(changes, Change::step),
-                texts(sagas, it -> History.write(it.newHistory()))};
+            texts(sagas, it -> it.key().saga()),
+            texts(sagas, it -> it.key().key()),
+            texts(sagas, StoredSaga::status),
+            texts(sagas, StoredSaga::step),
+            times(sagas, StoredSaga::since),
+            times(sagas, StoredSaga::deadline),
+            times(
+                    sagas,
+                    it -> it.status().isActive()
+                            ? null
+                            : it.since().plus(program(it).retention())),
+            texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
+            texts(columns, Program.Columns::data),
+            texts(columns, Program.Columns::progress),
+            texts(changes, Change::step),
+            texts(sagas, it -> History.write(it.newHistory()))
+        };
     }
 
     private Program<Object, Object, Object> program(StoredSaga saga) {

@@ -77,7 +77,8 @@ class RoundTripsIT {
 
     /** Without the pool's validation, which depends on how much time has passed. */
     private static DataSource always(Connection connection) {
-        var kept = Forwarding.to(connection, Connection.class, call -> call.name().equals("close") ? null : call.proceed());
+        var kept = Forwarding.to(
+                connection, Connection.class, call -> call.name().equals("close") ? null : call.proceed());
         return Forwarding.to(connection, DataSource.class, call -> kept);
     }
 
@@ -89,7 +90,8 @@ class RoundTripsIT {
             }
         };
         var loop = new BatchLoop<>(
-                new Service<>(TallyService.TALLY, TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.empty()),
+                new Service<>(
+                        TallyService.TALLY, TallyEvent.CONTRACT, new TallyDecider(), new Tallies(), Optional.empty()),
                 Settings.read(MessagingConfiguration.class, (name, type) -> null),
                 new BatchLoop.Surroundings(
                         Database.of(transactions),

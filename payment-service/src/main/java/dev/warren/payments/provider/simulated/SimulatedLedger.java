@@ -124,7 +124,8 @@ final class SimulatedLedger {
                     Sql.array("bigint", entries, NewEntry::amountMinor),
                     Sql.array("text", entries, it -> it.currency().getCode()),
                     Sql.array("text", entries, NewEntry::method));
-            var earlier = entries.stream().filter(it -> !found.containsKey(it.key())).toList();
+            var earlier =
+                    entries.stream().filter(it -> !found.containsKey(it.key())).toList();
             if (!earlier.isEmpty()) {
                 found.putAll(booked(connection, FIND, Sql.array("text", earlier, NewEntry::key)));
             }

@@ -31,10 +31,7 @@ import picocli.CommandLine.Option;
         })
 public final class TourCommand extends WritingCommand {
 
-    @Option(
-            names = "--damage",
-            description = "Only publish up to three malformed messages about cancelled orders. The tour on the"
-                    + " live page uses this option.")
+    @Option(names = "--damage", description = "Only publish up to three malformed messages about cancelled orders.")
     private boolean damageOnly;
 
     @Option(
@@ -70,7 +67,7 @@ public final class TourCommand extends WritingCommand {
         try {
             tour.mendProvider();
         } catch (IOException | IllegalStateException e) {
-            err().println("Could not end the simulated outage. End it under Payment provider on the live page. Cause: "
+            err().println("Could not end the simulated outage. End it under Services on the live page. Cause: "
                     + e.getMessage());
         }
     }
