@@ -161,6 +161,14 @@
                 </executions>
             </plugin>
             <plugin>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <!-- The manifest of dev.jar would add a second copy of each library to the class path. -->
+                    <classpathDependencyExcludes>dev.warren:dev</classpathDependencyExcludes>
+                    <additionalClasspathElements>${project.basedir}/../dev/target/classes</additionalClasspathElements>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <archive>

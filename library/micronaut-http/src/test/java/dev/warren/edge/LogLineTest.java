@@ -88,7 +88,7 @@ class LogLineTest {
         try (var file = LogLineTest.class.getResourceAsStream("logging/" + appender + ".xml")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.contains("%replace"))
+                    .filter(line -> line.contains("messageWithIds"))
                     .toList();
         }
     }
