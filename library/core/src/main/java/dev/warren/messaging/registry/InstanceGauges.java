@@ -1,15 +1,12 @@
 package dev.warren.messaging.registry;
 
 import dev.warren.messaging.registry.Instance.State;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.MultiGauge.Row;
-import io.micrometer.core.instrument.Tags;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** How many instances are known, by service and state. For one thread. */
@@ -18,32 +15,36 @@ final class InstanceGauges {
     /** Names come from whoever sends a heartbeat. */
     private static final int MOST_SERVICES = 100;
 
-    private final MultiGauge instances;
+    private final MeterRegistry registry;
     /** Also those that have no instance any more: that is when the figure matters, so it has to be 0 and not absent. */
-    private final SortedSet<String> services = new TreeSet<>();
+    private final Set<String> services = new HashSet<>();
+
+    private volatile Map<String, Map<State, Long>> counts = Map.of();
 
     InstanceGauges(MeterRegistry registry) {
-        instances = MultiGauge.builder("warren.registry.instances")
-                .description("Instances in the service registry, by service and state")
-                .register(registry);
+        this.registry = registry;
     }
 
     void show(List<Instance> view) {
-        view.stream().map(Instance::service).distinct().forEach(name -> {
-            if (services.size() < MOST_SERVICES) {
-                services.add(name);
-            }
-        });
-        Map<String, Map<State, Long>> counts = view.stream()
+        counts = view.stream()
                 .collect(Collectors.groupingBy(
                         Instance::service, Collectors.groupingBy(Instance::state, Collectors.counting())));
-        var rows = new ArrayList<Row<?>>();
-        for (String service : services) {
-            for (State state : State.values()) {
-                long count = counts.getOrDefault(service, Map.of()).getOrDefault(state, 0L);
-                rows.add(Row.of(Tags.of("service", service, "state", state.name()), count));
+        for (Instance instance : view) {
+            if (services.size() < MOST_SERVICES && services.add(instance.service())) {
+                register(instance.service());
             }
         }
-        instances.register(rows, true);
+    }
+
+    /** Each gauge is registered once: a Prometheus scrape fails if it sees both a gauge and its replacement. */
+    private void register(String service) {
+        for (State state : State.values()) {
+            Gauge.builder(
+                            "warren.registry.instances",
+                            () -> counts.getOrDefault(service, Map.of()).getOrDefault(state, 0L))
+                    .description("Instances in the service registry, by service and state")
+                    .tags("service", service, "state", state.name())
+                    .register(registry);
+        }
     }
 }

@@ -3,8 +3,10 @@ package dev.warren.messaging.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.registry.Instance.State;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,18 @@ class InstanceGaugesTest {
         assertThat(gauge("a", State.UP)).isEqualTo(2);
         assertThat(gauge("a", State.SUSPECT)).isEqualTo(1);
         assertThat(gauge("b", State.SUSPECT)).isZero();
+    }
+
+    @Test
+    void a_new_count_does_not_replace_a_gauge_that_a_scrape_may_be_reading() {
+        var removed = new ArrayList<Meter>();
+        registry.config().onMeterRemoved(removed::add);
+        gauges.show(List.of(instance("a", 1, State.UP)));
+
+        gauges.show(List.of(instance("a", 1, State.UP), instance("a", 2, State.UP)));
+
+        assertThat(gauge("a", State.UP)).isEqualTo(2);
+        assertThat(removed).isEmpty();
     }
 
     @Test
