@@ -6,9 +6,8 @@ import static org.postgresql.core.TransactionState.OPEN;
 
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -41,10 +40,8 @@ public final class ReportedTransaction implements AutoCloseable {
     private static final String MARKER = "default_transaction_read_only";
 
     /** A row that is inserted under a savepoint has the id of a subtransaction. */
-    private static final String INSERT = """
-            insert into outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
-            values (?, ?, ?, ?, ?, ?, ?)
-            returning xmin = pg_current_xact_id()::xid as outside_savepoints, set_config('%s', 'on', true)""".formatted(MARKER);
+    private static final String RETURNING =
+            "xmin = pg_current_xact_id()::xid as outside_savepoints, set_config('%s', 'on', true)".formatted(MARKER);
 
     /** Events beyond this number, or beyond the relay's room in bytes, are left to the outbox's sweep. */
     private static final int MAX_KEPT = 10_000;
@@ -72,18 +69,7 @@ public final class ReportedTransaction implements AutoCloseable {
     /** Stores a message in the outbox, and keeps it until the commit. */
     void insert(Message message, Instant now) throws SQLException {
         intact &= hasMarker(messages.isEmpty() ? "off" : "on");
-        intact &= Sql.select(
-                        connection,
-                        INSERT,
-                        row -> row.flag("outside_savepoints"),
-                        message.id(),
-                        message.exchange(),
-                        message.routingKey(),
-                        WireProperties.write(message.properties()),
-                        message.body(),
-                        now,
-                        now)
-                .getFirst();
+        intact &= Outbox.insertReturning(connection, message, now, RETURNING, row -> row.flag("outside_savepoints"));
         bytes += message.body().length;
         if (messages.size() < MAX_KEPT && bytes <= MessageSize.room()) {
             messages.add(message);

@@ -90,6 +90,14 @@ public class Outbox {
         insert(transaction, INSERT_NEW, message, now);
     }
 
+    /** Like {@link #insertNew}, with a {@code RETURNING} clause for the given expressions. */
+    public static <T> T insertReturning(
+            Connection transaction, Message message, Instant now, String expressions, Sql.Reader<T> reader)
+            throws SQLException {
+        return Sql.select(transaction, INSERT_NEW + " returning " + expressions, reader, columns(message, now, now))
+                .getFirst();
+    }
+
     /**
      * Stores one that is to go out later: as if it had been said then, and left behind. Nothing happens if its id waits already.
      *
@@ -110,16 +118,14 @@ public class Outbox {
 
     private static void insert(Connection transaction, String sql, Message message, Instant said, Instant claimed)
             throws SQLException {
-        Sql.defer(
-                transaction,
-                sql,
-                message.id(),
-                message.exchange(),
-                message.routingKey(),
-                WireProperties.write(message.properties()),
-                message.body(),
-                said,
-                claimed);
+        Sql.defer(transaction, sql, columns(message, said, claimed));
+    }
+
+    private static Object[] columns(Message message, Instant said, Instant claimed) {
+        byte[] properties = WireProperties.write(message.properties());
+        return new Object[] {
+            message.id(), message.exchange(), message.routingKey(), properties, message.body(), said, claimed
+        };
     }
 
     private static Values bytes(Stream<byte[]> all) {
