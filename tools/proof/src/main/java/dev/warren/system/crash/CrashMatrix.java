@@ -52,7 +52,10 @@ final class CrashMatrix {
     private static final int MAILS_AT_A_TIME = 64;
 
     private static final Duration REST = Duration.ofMinutes(3);
-    private static final Duration REACHED_WITHIN = Duration.ofSeconds(90);
+
+    /** Counted from the latest start of any service, because a service gets no work while those before it restart. */
+    private static final Duration REACHED_WITHIN = Duration.ofMinutes(3);
+
     private static final int HALTED = 137;
 
     private static final String USER_SERVICE = "user-service";
@@ -80,6 +83,7 @@ final class CrashMatrix {
     private final int times;
     private final long seed;
     private final Duration interval;
+    private volatile Instant latestStart = Instant.EPOCH;
 
     /** @param interval how long the system must be quiet before a check */
     CrashMatrix(int times, long seed, Duration interval) {
@@ -185,21 +189,28 @@ final class CrashMatrix {
     }
 
     /** Starts a service again and again, each time to crash at the next point; then once more, as the others need its work. */
-    private static List<Outcome> suffer(ServiceProcess service, List<Crash> crashes, Consumer<Crash> progress) {
+    private List<Outcome> suffer(ServiceProcess service, List<Crash> crashes, Consumer<Crash> progress) {
         var outcomes = new ArrayList<Outcome>();
         for (Crash crash : crashes) {
-            service.launch(Extras.flags(crash.flag()));
+            launch(service, Extras.flags(crash.flag()));
             outcomes.add(new Outcome(crash, failure(service)));
             progress.accept(crash);
         }
-        service.launch();
+        launch(service, Extras.NONE);
         return outcomes;
     }
 
-    private static @Nullable String failure(ServiceProcess service) {
-        if (!Await.until(REACHED_WITHIN, () -> !service.isAlive())) {
+    private void launch(ServiceProcess service, Extras extras) {
+        latestStart = Instant.now();
+        service.launch(extras);
+    }
+
+    private @Nullable String failure(ServiceProcess service) {
+        Await.until(PATIENCE, () -> !service.isAlive() || Instant.now().isAfter(latestStart.plus(REACHED_WITHIN)));
+        if (service.isAlive()) {
             service.kill();
-            return "the fail point was not reached within " + REACHED_WITHIN.toSeconds() + " s";
+            return "the fail point was not reached within %s s of the latest start of a service"
+                    .formatted(REACHED_WITHIN.toSeconds());
         }
         int code = service.awaitExit(Duration.ZERO);
         return code == HALTED ? null : "the process exited with code %s instead of %s".formatted(code, HALTED);
