@@ -1,5 +1,6 @@
 // The Live view: summary figures, the saga map, the tour and the latest orders.
 import {api} from "./api.js";
+import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
 import {duration, number, rate} from "./console/format.js";
 import {refresh} from "./console/live.js";
@@ -36,9 +37,7 @@ export function liveView({session, feed, counted}) {
       if (tour) tour.check();
       const [counts, {items}] = await Promise.all([api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`)]);
       inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
-      // The list stands still while the user chooses from it, so that a click does not open another order.
-      const isChoosing = document.querySelector(".latest:is(:hover, :focus-within)");
-      latest = isChoosing ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
+      latest = isChoosingFrom(".latest") ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
       return counts;
     },
     render: ({stages}) => [

@@ -1,5 +1,6 @@
 // The Orders view: all orders, those at one node of the map, those that wait for one cause, or the result of a search.
 import {api, tryGet} from "./api.js";
+import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
@@ -27,7 +28,7 @@ export function ordersView({session, parameters}) {
   return {
     title: "Orders",
     async load() {
-      if (page && (!isLive || document.querySelector("#view tbody:is(:hover, :focus-within)"))) return {};
+      if (page && (!isLive || isChoosingFrom("#view tbody"))) return {};
       try {
         page = await api.get(path);
       } catch (problem) {

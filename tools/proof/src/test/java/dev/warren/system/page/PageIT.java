@@ -73,6 +73,19 @@ class PageIT {
     }
 
     @Test
+    void a_pointer_that_rests_on_the_list_does_not_stop_its_updates() throws IOException {
+        String user = register();
+        place(user, "pm_card_visa");
+        visit.open("#/orders");
+        Locator newest = visit.page().locator("tbody tr").first();
+        newest.hover();
+
+        String order = place(user, "pm_card_visa");
+
+        assertThat(newest).hasAttribute("data-key", order);
+    }
+
+    @Test
     void an_operator_finds_an_order_reads_its_trace_and_fulfils_refunds_and_cancels_it() throws IOException {
         String order = place(register(), "pm_card_visa");
         visit.open("#find");
