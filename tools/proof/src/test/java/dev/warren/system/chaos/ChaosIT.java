@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The short form of {@code ./warren chaos}: a schedule that is always the same. */
 @BesideTheSharedRig
+@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes several minutes")
 @Tag("slow")
 class ChaosIT {
 
@@ -31,7 +32,6 @@ class ChaosIT {
 
     /** Of what {@code -Pexamples} has built. */
     @Test
-    @EnabledIfSystemProperty(named = "warren.long", matches = "true")
     void nor_with_services_of_others_that_are_killed_meanwhile() throws Exception {
         Site usual = Site.ofTest("chaos");
         var guests = Guests.in(List.of(
