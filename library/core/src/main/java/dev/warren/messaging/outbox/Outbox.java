@@ -116,15 +116,16 @@ public class Outbox {
         insert(transaction, sql, message, now, now);
     }
 
-    private static void insert(Connection transaction, String sql, Message message, Instant said, Instant claimed)
+    private static void insert(
+            Connection transaction, String sql, Message message, Instant publishedAt, Instant claimedAt)
             throws SQLException {
-        Sql.defer(transaction, sql, columns(message, said, claimed));
+        Sql.defer(transaction, sql, columns(message, publishedAt, claimedAt));
     }
 
-    private static Object[] columns(Message message, Instant said, Instant claimed) {
+    private static Object[] columns(Message message, Instant publishedAt, Instant claimedAt) {
         byte[] properties = WireProperties.write(message.properties());
         return new Object[] {
-            message.id(), message.exchange(), message.routingKey(), properties, message.body(), said, claimed
+            message.id(), message.exchange(), message.routingKey(), properties, message.body(), publishedAt, claimedAt
         };
     }
 

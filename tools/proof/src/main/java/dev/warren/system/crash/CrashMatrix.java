@@ -56,6 +56,9 @@ final class CrashMatrix {
     /** Counted from the latest start of any service, because a service gets no work while those before it restart. */
     private static final Duration REACHED_WITHIN = Duration.ofMinutes(3);
 
+    /** The limit for one crash, however often the other services restart. */
+    private static final Duration MAX_CRASH_WAIT = Duration.ofHours(1);
+
     private static final int HALTED = 137;
 
     private static final String USER_SERVICE = "user-service";
@@ -206,7 +209,8 @@ final class CrashMatrix {
     }
 
     private @Nullable String failure(ServiceProcess service) {
-        Await.until(PATIENCE, () -> !service.isAlive() || Instant.now().isAfter(latestStart.plus(REACHED_WITHIN)));
+        Await.until(
+                MAX_CRASH_WAIT, () -> !service.isAlive() || Instant.now().isAfter(latestStart.plus(REACHED_WITHIN)));
         if (service.isAlive()) {
             service.kill();
             return "the fail point was not reached within %s s of the latest start of a service"
