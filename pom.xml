@@ -803,6 +803,44 @@
             </properties>
         </profile>
         <profile>
+            <!-- ./warren test starts this second broker for a full run. The main integration tests run on it, too. -->
+            <id>oldest-broker</id>
+            <activation>
+                <property>
+                    <name>env.WARREN_TEST_OLDEST_AMQP_URI</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>oldest-broker</id>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                                <configuration>
+                                    <excludedGroups>slow</excludedGroups>
+                                    <reportNameSuffix>oldest-broker</reportNameSuffix>
+                                    <summaryFile>${project.build.directory}/failsafe-reports/oldest-broker-summary.xml</summaryFile>
+                                    <systemPropertyVariables>
+                                        <warren.test.quick>true</warren.test.quick>
+                                    </systemPropertyVariables>
+                                    <environmentVariables>
+                                        <PATH>${env.WARREN_TEST_OLDEST_PATH}</PATH>
+                                        <WARREN_TEST_AMQP_URI>${env.WARREN_TEST_OLDEST_AMQP_URI}</WARREN_TEST_AMQP_URI>
+                                        <WARREN_TEST_AMQP_ADMIN_URI>${env.WARREN_TEST_OLDEST_AMQP_ADMIN_URI}</WARREN_TEST_AMQP_ADMIN_URI>
+                                    </environmentVariables>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- A published module keeps the jar of its latest release, and must stay compatible with it. -->
             <id>compatibility</id>
             <activation>

@@ -166,12 +166,13 @@ public final class RabbitCluster {
     private void copyQueuesTo(RabbitNode node, RabbitInstallation installation) {
         List<QueueView> queues = first.admin().queues(first.vhost());
         if (queues.stream().anyMatch(queue -> queue.type().equals("quorum"))) {
-            first.control(installation.program("rabbitmq-queues"), "grow", node.name(), "all");
+            first.run(installation, "rabbitmq-queues", "grow", node.name(), "all");
         }
         queues.stream()
                 .filter(queue -> queue.type().equals("stream"))
-                .forEach(stream -> first.control(
-                        installation.program("rabbitmq-streams"),
+                .forEach(stream -> first.run(
+                        installation,
+                        "rabbitmq-streams",
                         "add_replica",
                         "--vhost",
                         first.vhost(),

@@ -3,10 +3,13 @@ package dev.warren.local;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -21,6 +24,7 @@ public record RabbitInstallation(Path scripts) {
     private static final Path DEBIAN = Path.of("/usr/lib/rabbitmq/bin");
 
     private static final Path DEBIAN_WRAPPERS = Path.of("/usr/sbin");
+    private static final Pattern APPLICATION = Pattern.compile("rabbit-(\\d+\\.\\d+\\.\\d+)");
 
     /** Looks on the PATH, in Debian's folder and in Homebrew's. Starts nothing. */
     public static Optional<RabbitInstallation> find() {
@@ -67,6 +71,29 @@ public record RabbitInstallation(Path scripts) {
                         + "sudo apt-get install rabbitmq-server; macOS:"
                         + " brew install rabbitmq), or start Docker, or select a running "
                         + "broker with WARREN_AMQP_URI and WARREN_AMQP_ADMIN_URI; then run the command again.");
+    }
+
+    /** Reads the version from the name of the broker's own application among the plugins. Empty for an unknown layout. */
+    Optional<String> version() {
+        try (Stream<Path> plugins = Files.list(server().toRealPath().resolveSibling("../plugins"))) {
+            return plugins.map(
+                            plugin -> APPLICATION.matcher(plugin.getFileName().toString()))
+                    .filter(Matcher::lookingAt)
+                    .map(name -> name.group(1))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the PATH for the scripts. An Erlang under the same prefix comes first, because each RabbitMQ series runs on only
+     * a few Erlang versions.
+     */
+    String searchPath() {
+        Path besideIt = scripts.resolve("../../../bin").normalize();
+        String first = Files.isExecutable(besideIt.resolve("erl")) ? besideIt + ":" : "";
+        return first + System.getenv("PATH") + ":/usr/bin:/usr/local/bin:/opt/homebrew/bin";
     }
 
     Path server() {

@@ -101,7 +101,7 @@ public final class RabbitNode implements AutoCloseable {
                 .redirectOutput(files.startOutput().toFile());
         // Settings of a caller's own broker would change this one.
         builder.environment().keySet().removeIf(name -> name.startsWith("RABBITMQ_") || name.startsWith("ERL_"));
-        builder.environment().putAll(files.serverEnvironment(state));
+        builder.environment().putAll(files.serverEnvironment(installation, state));
         try {
             return builder.start();
         } catch (IOException e) {
@@ -185,19 +185,18 @@ public final class RabbitNode implements AutoCloseable {
      * @throws LocalException {@code BROKER_REFUSED} with what it said
      */
     public void control(RabbitInstallation installation, String... words) {
-        control(installation.program("rabbitmqctl"), words);
+        run(installation, "rabbitmqctl", words);
     }
 
     /** The same with another of the broker's programs for operators. */
-    void control(Path program, String... words) {
-        var command = new ArrayList<>(List.of(program.toString(), "-n", state.name()));
+    void run(RabbitInstallation installation, String program, String... words) {
+        var command = new ArrayList<>(List.of(installation.program(program).toString(), "-n", state.name()));
         command.addAll(List.of(words));
-        Command.Outcome outcome = new Command(command, files.environment(state)).run();
+        Command.Outcome outcome = new Command(command, files.environment(installation, state)).run();
         if (!outcome.succeeded()) {
             throw new LocalException(
                     "BROKER_REFUSED",
-                    program.getFileName() + " " + String.join(" ", words) + " failed on " + state.name() + ": "
-                            + outcome.tail());
+                    program + " " + String.join(" ", words) + " failed on " + state.name() + ": " + outcome.tail());
         }
     }
 

@@ -100,10 +100,10 @@ record RabbitNodeFiles(Path folder) {
     }
 
     /** Nothing of a system-wide installation's settings gets in, and every listener stays on the loopback address. */
-    Map<String, String> environment(RabbitNodeState state) {
+    Map<String, String> environment(RabbitInstallation installation, RabbitNodeState state) {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "HOME", folder.toString(),
-                "PATH", System.getenv("PATH") + ":/usr/bin:/usr/local/bin:/opt/homebrew/bin",
+                "PATH", installation.searchPath(),
                 "RABBITMQ_NODENAME", state.name(),
                 "RABBITMQ_DIST_PORT", Integer.toString(state.distributionPort()),
                 "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1}",
@@ -124,8 +124,8 @@ record RabbitNodeFiles(Path folder) {
     }
 
     /** Adds the script that shortens the boot. Erlang runs {@code ERL_AFLAGS} first, in the node's folder. */
-    Map<String, String> serverEnvironment(RabbitNodeState state) {
-        Map<String, String> environment = environment(state);
+    Map<String, String> serverEnvironment(RabbitInstallation installation, RabbitNodeState state) {
+        Map<String, String> environment = environment(installation, state);
         environment.put("ERL_AFLAGS", "-eval 'file:eval(\"" + PRELOAD + "\")'");
         environment.merge("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", " -warren_preload", String::concat);
         return environment;

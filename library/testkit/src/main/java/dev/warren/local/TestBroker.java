@@ -64,11 +64,14 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
      * @throws LocalException {@code BROKER_NOT_INSTALLED} if RabbitMQ is not installed on this machine
      */
     public static RabbitNode dedicatedNode() {
+        return dedicatedNode(RabbitInstallation.find()
+                .orElseThrow(() -> RabbitInstallation.notInstalled(
+                        "This test stops and starts the broker, so it needs a local RabbitMQ installation.")));
+    }
+
+    private static RabbitNode dedicatedNode(RabbitInstallation installation) {
         TestFolders.sweep();
         Path folder = TestFolders.create("broker");
-        RabbitInstallation installation = RabbitInstallation.find()
-                .orElseThrow(() -> RabbitInstallation.notInstalled(
-                        "This test stops and starts the broker, so it needs a local RabbitMQ installation."));
         RabbitNode node = RabbitNode.in(folder, "warren");
         AtExit.run(() -> {
             node.kill();
@@ -147,12 +150,15 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
     }
 
     private static Optional<TestBroker> installed() {
-        return RabbitInstallation.find().flatMap(installation -> {
-            RabbitNode node = dedicatedNode();
-            return picked(
-                    "a local node started from " + installation.scripts(),
-                    new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true));
-        });
+        return RabbitInstallation.find()
+                .flatMap(installation ->
+                        picked("a local node started from " + installation.scripts(), start(installation)));
+    }
+
+    /** Starts a node of that installation, which ends with this JVM. */
+    static TestBroker start(RabbitInstallation installation) {
+        RabbitNode node = dedicatedNode(installation);
+        return new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true);
     }
 
     private static Optional<TestBroker> picked(String what, TestBroker broker) {

@@ -2,6 +2,7 @@ package dev.warren.local;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -15,16 +16,18 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * Runs a Maven build with all its tests, with what they need of the machine: programs, which are installed when they are missing
- * and that is allowed, and one real broker for all JVMs in it, which every {@link TestBroker} below finds by {@code
- * WARREN_TEST_AMQP_URI}. What was started is stopped however the build ends. What cannot be had is told before and after, and
- * leaves out the tests that need it; where {@code CI} is true, it is a failure. With the system property {@code
- * warren.test.broker-only=true}, the broker is the only program that it looks for.
+ * Runs a Maven build with the programs and brokers that its tests need. It installs missing programs where that is
+ * allowed, starts one broker for each {@link RabbitRelease}, and stops them however the build ends. What is unavailable
+ * is reported as {@code LEFT OUT} before and after the build, and is a failure where {@code CI} is true. With the system
+ * property {@code warren.test.broker-only=true}, it needs only one broker of any version.
  */
 @API(status = INTERNAL)
 public final class WithTestBroker {
     private static final Duration CHILD_STOPS = Duration.ofSeconds(30);
-    private static final String BROKER = "WARREN_TEST_AMQP_URI";
+    private static final String MAIN = "WARREN_TEST_";
+
+    /** The Maven profile {@code oldest-broker} reads the variables with this prefix. */
+    private static final String OLDEST = "WARREN_TEST_OLDEST_";
 
     private WithTestBroker() {}
 
@@ -46,29 +49,40 @@ public final class WithTestBroker {
     }
 
     private static int run(List<String> build) throws InterruptedException {
-        List<TestTool> missing = missingTools();
+        boolean brokerOnly = Boolean.getBoolean("warren.test.broker-only");
+        List<TestTool> missing = missingTools(brokerOnly ? List.of(TestTool.RABBITMQ) : List.of(TestTool.values()));
         List<String> leftOut = missing.stream()
                 .map(tool -> "LEFT OUT: every test that " + tool.howToGet())
                 .collect(Collectors.toCollection(ArrayList::new));
+        Optional<RabbitInstallation> current = brokerOnly ? Optional.empty() : obtain(RabbitRelease.CURRENT, leftOut);
+        Optional<RabbitInstallation> oldest = brokerOnly ? Optional.empty() : obtain(RabbitRelease.OLDEST, leftOut);
         if (!leftOut.isEmpty() && "true".equals(System.getenv("CI"))) {
             throw new LocalException(
                     "TOOLS_MISSING",
                     "tests must not be skipped when CI=true, but required programs are missing:\n"
                             + String.join("\n", leftOut));
         }
-        List<String> command = new ArrayList<>(build);
-        boolean named = System.getenv(BROKER) != null;
-        boolean broker = named || !missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672);
-        if (!broker) {
-            command.add("-DskipITs");
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(build)).inheritIO();
+        Map<String, String> environment = builder.environment();
+        current.ifPresent(installation -> environment.put("PATH", pathWith(installation)));
+        if (System.getenv("WARREN_TEST_AMQP_URI") != null) {
+            if (current.isPresent()) {
+                checkSelectedBroker(leftOut);
+            }
+        } else if (current.isPresent()) {
+            environment.putAll(share(TestBroker.start(current.get()), MAIN, "All tests share one broker"));
+        } else if (!missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672)) {
+            environment.putAll(share(TestBroker.get(), MAIN, "All tests share one broker"));
+        } else {
+            builder.command().add("-DskipITs");
             leftOut.add("LEFT OUT: all integration tests (*IT), because no broker was found. Start Docker, or set "
-                    + BROKER + " to a running broker");
+                    + "WARREN_TEST_AMQP_URI to a running broker");
         }
+        oldest.ifPresent(installation -> {
+            environment.putAll(share(TestBroker.start(installation), OLDEST, "The main integration tests run again"));
+            environment.put(OLDEST + "PATH", pathWith(installation));
+        });
         leftOut.forEach(System.out::println);
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        if (broker && !named) {
-            builder.environment().putAll(startBroker());
-        }
         try {
             Process child = builder.start();
             Optional<RunningProcess> running = RunningProcess.of(child.pid());
@@ -77,22 +91,46 @@ public final class WithTestBroker {
             leftOut.forEach(System.out::println);
             return exitCode;
         } catch (IOException e) {
-            throw new LocalException("COMMAND_FAILED", command.getFirst() + " could not be run: " + e.getMessage(), e);
+            throw new LocalException("COMMAND_FAILED", build.getFirst() + " could not be run: " + e.getMessage(), e);
         }
     }
 
-    /** @return by which variables the tests find it */
-    private static Map<String, String> startBroker() {
-        TestBroker broker = TestBroker.get();
+    /** Finds or installs a release. If that fails, it adds a line to {@code leftOut}. */
+    private static Optional<RabbitInstallation> obtain(RabbitRelease release, List<String> leftOut) {
+        if (release.find().isEmpty()) {
+            System.out.println("Installing a program that some tests need: " + release);
+            release.install(System.getenv("PATH")).ifPresent(reason -> {
+                System.out.println(reason);
+                leftOut.add("LEFT OUT: the tests on %s, which needs micromamba or conda to install it from conda-forge"
+                        .formatted(release));
+            });
+        }
+        return release.find();
+    }
+
+    private static void checkSelectedBroker(List<String> leftOut) {
+        String version = TestBroker.get().admin().version();
+        if (!RabbitRelease.CURRENT.includes(version)) {
+            leftOut.add("LEFT OUT: most tests on %s, because WARREN_TEST_AMQP_URI selects RabbitMQ %s"
+                    .formatted(RabbitRelease.CURRENT, version));
+        }
+    }
+
+    /** Tests that start a node of their own take the first {@code rabbitmq-server} on the PATH. */
+    private static String pathWith(RabbitInstallation installation) {
+        return installation.scripts() + File.pathSeparator + System.getenv("PATH");
+    }
+
+    /** Returns the variables by which the tests find the broker. */
+    private static Map<String, String> share(TestBroker broker, String prefix, String purpose) {
         URI management = broker.admin().uri();
         String credentials = RabbitAdmin.encoded(broker.admin().user()) + ":"
                 + RabbitAdmin.encoded(broker.admin().password());
-        System.out.println(
-                "All tests share one broker: RabbitMQ " + broker.admin().version() + " on port " + broker.port());
+        System.out.println(purpose + ": RabbitMQ " + broker.admin().version() + " on port " + broker.port());
         return Map.of(
-                BROKER,
+                prefix + "AMQP_URI",
                 "amqp://" + credentials + "@" + broker.host() + ":" + broker.port(),
-                "WARREN_TEST_AMQP_ADMIN_URI",
+                prefix + "AMQP_ADMIN_URI",
                 "http://" + credentials + "@" + management.getHost() + ":" + management.getPort());
     }
 
@@ -100,11 +138,10 @@ public final class WithTestBroker {
      * The programs that this machine lacks, after everything that can be installed has been, which takes a new machine some minutes. The tests
      * that need them are left out.
      */
-    private static List<TestTool> missingTools() {
+    private static List<TestTool> missingTools(List<TestTool> needed) {
         List<TestTool> missing = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
-        boolean brokerOnly = Boolean.getBoolean("warren.test.broker-only");
-        for (TestTool tool : brokerOnly ? List.of(TestTool.RABBITMQ) : List.of(TestTool.values())) {
+        for (TestTool tool : needed) {
             if (tool.find().isEmpty()) {
                 System.out.println("Installing a program that some tests need: " + tool.program());
                 tool.install().ifPresent(reason -> {

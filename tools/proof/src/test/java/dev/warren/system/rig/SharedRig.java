@@ -43,10 +43,12 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */
     private static final Map<String, String> RARE_REBINDING = Map.of("MESSAGING_BINDINGS_INTERVAL", "1h");
 
+    /** Whether only the main tests run. They keep their logs apart, because a full run has both kinds. */
+    private static final boolean QUICK = Boolean.getBoolean("warren.test.quick");
+
     /** In {@code ./warren test} the services start once and handle one order, so C2 and a CDS archive only cost time. */
-    private static final Map<String, String> JVM_FLAGS = Boolean.getBoolean("warren.test.quick")
-            ? Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:-AutoCreateSharedArchive")
-            : Map.of();
+    private static final Map<String, String> JVM_FLAGS =
+            QUICK ? Map.of("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:-AutoCreateSharedArchive") : Map.of();
 
     /** How long a running service may take to become ready again after a failed test. */
     private static final Duration RECOVERY = Duration.ofSeconds(30);
@@ -88,7 +90,7 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
         return context.getRoot()
                 .getStore(Namespace.create(SharedRig.class))
                 .getOrComputeIfAbsent(
-                        second ? "second" : "shared",
+                        second ? "second" : QUICK ? "quick" : "shared",
                         name -> Rig.at(Site.ofTest(name)
                                         .with(SLOWER_HEARTBEATS)
                                         .with(RARE_REBINDING)
