@@ -878,15 +878,6 @@
                                 <excludes>
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
-                                    <!-- japicmp takes a new annotation element with a default for a new abstract method. -->
-                                    <exclude>dev.warren.Event#journal()</exclude>
-                                    <exclude>dev.warren.Event#plainSubject()</exclude>
-                                    <exclude>dev.warren.Event#subject()</exclude>
-                                    <!-- New records: japicmp takes their inherited default methods for unimplemented ones. -->
-                                    <exclude>dev.warren.events.OrderEvent$FreeOrderCancelled</exclude>
-                                    <exclude>dev.warren.events.OrderEvent$FreeOrderConfirmed</exclude>
-                                    <exclude>dev.warren.events.OrderEvent$OrderFulfilled</exclude>
-                                    <exclude>dev.warren.events.PaymentStep$RefundCancelled</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

@@ -184,27 +184,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>com.github.siom79.japicmp</groupId>
-                <artifactId>japicmp-maven-plugin</artifactId>
-                <configuration>
-                    <parameter>
-                        <!-- japicmp takes a new annotation element with a default for a new abstract method. Remove these with the next api.jar. -->
-                        <excludes combine.children="append">
-                            <exclude>dev.warren.spring.WarrenListener#name()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#concurrency()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#transactional()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#batchSize()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#batchTime()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#timeout()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#retries()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#retryDelay()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#maxRetryDelay()</exclude>
-                            <exclude>dev.warren.spring.WarrenListener#noRetryFor()</exclude>
-                        </excludes>
-                    </parameter>
-                </configuration>
-            </plugin>
         </plugins>
     </build>
 </project>

@@ -21,25 +21,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the released library has left in a database is continued by this one. */
+/** What each released library has left in a database is continued by this one. */
 @Tag("slow")
 @WithBrokerAndDatabase
 class ReleasedLibraryDataIT {
 
-    private static final String RELEASED = "src/released/api.jar";
-
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"src/test/resources/released/2/warren-messaging.jar", "src/released/api.jar"})
     void a_delayed_event_a_held_event_and_a_dead_letter_are_handled_once(
-            TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
+            String release, TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
         DataSource database = tables.pool();
         String broker = vhost.amqpUri().toString();
         Sql.transact(database, it -> Sql.update(it, """
                 create table parcels (position serial, item text); create table reminders (text text);
                 create table shelf (item text); insert into shelf values ('pen'), ('ink')"""));
-        runReleased(folder.resolve("output"), tables.jdbcUrl(), tables.owner(), tables.password(), broker);
+        runReleased(release, folder.resolve("output"), tables.jdbcUrl(), tables.owner(), tables.password(), broker);
 
         try (var warren = ReleasedShop.shop(database, broker).start()) {
             var letter = warren.deadLetters()
@@ -67,11 +67,11 @@ class ReleasedLibraryDataIT {
         }
     }
 
-    private static void runReleased(Path output, String... arguments) throws Exception {
+    private static void runReleased(String release, Path output, String... arguments) throws Exception {
         var current = Path.of(
                 Warren.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).equals(current) ? RELEASED : entry)
+                .map(entry -> Path.of(entry).equals(current) ? release : entry)
                 .collect(Collectors.joining(File.pathSeparator));
         var command = new ArrayList<>(Jvm.brief("-cp", classPath, ReleasedShop.class.getName()));
         command.addAll(List.of(arguments));
@@ -81,7 +81,7 @@ class ReleasedLibraryDataIT {
                 .start()
                 .waitFor();
         assertThat(exitCode).as(Files.readString(output)).isZero();
-        assertThat(output).content().contains(RELEASED);
+        assertThat(output).content().contains(release);
     }
 
     private static List<String> texts(DataSource database, String query) throws SQLException {
