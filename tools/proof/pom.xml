@@ -19,6 +19,7 @@
         <test.threads>6</test.threads>
         <!-- Of its unit tests: the simulated world works for long, though not long enough for deep inlining. -->
         <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
+        <test.examples>false</test.examples>
         <points-service.sources>${project.basedir}/../released/points-service/src/main</points-service.sources>
     </properties>
 
@@ -166,6 +167,9 @@
                     <!-- The manifest of dev.jar would add a second copy of each library to the class path. -->
                     <classpathDependencyExcludes>dev.warren:dev</classpathDependencyExcludes>
                     <additionalClasspathElements>${project.basedir}/../dev/target/classes</additionalClasspathElements>
+                    <systemPropertyVariables>
+                        <warren.test.examples>${test.examples}</warren.test.examples>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
             <plugin>
@@ -223,4 +227,42 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- ChaosIT runs these two programs. The dependencies only make Maven build them first. -->
+            <id>examples</id>
+            <properties>
+                <test.examples>true</test.examples>
+            </properties>
+            <dependencies>
+                <dependency>
+                    <groupId>com.example</groupId>
+                    <artifactId>shop</artifactId>
+                    <version>1.0-SNAPSHOT</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>com.acme</groupId>
+                    <artifactId>points-service</artifactId>
+                    <version>1.0-SNAPSHOT</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

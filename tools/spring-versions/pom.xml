@@ -12,6 +12,8 @@
 
     <modules>
         <module>3.5</module>
+        <module>4.0</module>
+        <module>4.1</module>
         <module>4.2</module>
     </modules>
 
@@ -170,21 +172,4 @@
             </plugins>
         </pluginManagement>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- The versions in between take too long for CI. -->
-            <id>long</id>
-            <activation>
-                <property>
-                    <name>warren.long</name>
-                    <value>true</value>
-                </property>
-            </activation>
-            <modules>
-                <module>4.0</module>
-                <module>4.1</module>
-            </modules>
-        </profile>
-    </profiles>
 </project>

@@ -17,19 +17,23 @@ import dev.warren.notifications.domain.SendMail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real mail server makes of our mails: with a login over TLS, behind postscreen, and with each kind of refusal. */
 @Tag("slow")
 class PostfixIT {
 
-    private static final Path FOLDER = Path.of("target", "postfix");
+    /** Not in the checkout, which the user {@code postfix} may be unable to reach. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    static Path folder;
 
     @TempDir
     static Path certificates;
@@ -45,10 +49,11 @@ class PostfixIT {
 
     @BeforeAll
     static void start() throws IOException {
-        PostfixServer.assumeItCanRun(FOLDER.toAbsolutePath().getParent());
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        PostfixServer.assumeItCanRun(folder);
         authority = new Certificates(certificates).make("dns:localhost", Duration.ZERO);
         sink = MailSink.start();
-        server = PostfixServer.start(FOLDER, authority, sink.smtpPort());
+        server = PostfixServer.start(folder.resolve("postfix"), authority, sink.smtpPort());
     }
 
     @AfterAll

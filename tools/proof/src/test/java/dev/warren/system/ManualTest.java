@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.Catalogue;
 import dev.warren.system.documents.CommandsPage;
-import dev.warren.system.documents.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Checks the manual's length, layout, links and commands. */
@@ -124,25 +122,6 @@ class ManualTest {
     @Test
     void every_event_is_in_the_table() throws IOException {
         assertThat(text("docs/shop/events.md")).contains(Catalogue.names());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"guarantees.md", "library-guarantees.md", "operations-guarantees.md"})
-    void every_guarantee_names_tests_that_exist_and_marks_the_slow_ones(String page) throws IOException {
-        var tests = Sources.ofTests();
-        assertThat(found("`(\\w+(?:Test|IT)`[†‡]?)", text("docs/reference/" + page)))
-                .isNotEmpty()
-                .allSatisfy(mention -> {
-                    String file = mention.substring(0, mention.indexOf('`')) + ".java";
-                    assertThat(tests)
-                            .filteredOn(test -> test.endsWith(file))
-                            .as(mention)
-                            .isNotEmpty()
-                            .allSatisfy(
-                                    test -> assertThat(Files.readString(test).contains("\n@Tag(\"slow\")"))
-                                            .as("%s is tagged slow", test)
-                                            .isEqualTo(!mention.endsWith("`")));
-                });
     }
 
     private static String withoutLinkTargets(String markdown) {

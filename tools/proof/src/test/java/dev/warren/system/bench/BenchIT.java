@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The short form of {@code ./warren bench --running}: all of it, with figures that mean nothing. */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
-@EnabledIfSystemProperty(named = "warren.long", matches = "true")
+@EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it runs a benchmark")
 class BenchIT {
 
     private static final Plan SHORT =

@@ -14,35 +14,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The short form of {@code ./warren chaos}: a schedule that is always the same. */
 @BesideTheSharedRig
-@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes several minutes")
 @Tag("slow")
 class ChaosIT {
 
     private static final long SEED = 20261121;
-    private static final int FAULTS = 6;
+    private static final int FAULTS =
+            Boolean.getBoolean("warren.long") ? Kind.Menu.SHORT.kinds().size() : 6;
 
     @Test
-    void six_faults_of_six_kinds_while_orders_are_placed_break_no_invariant() throws Exception {
-        run(Site.ofTest("chaos"));
-    }
-
-    /** Of what {@code -Pexamples} has built. */
-    @Test
-    void nor_with_services_of_others_that_are_killed_meanwhile() throws Exception {
-        Site usual = Site.ofTest("chaos");
-        var guests = Guests.in(List.of(
-                usual.project().resolve("examples/plain-java"),
-                usual.project().resolve("tools/released/points-service")));
-        run(new Site(usual.project(), usual.folder(), usual.programs(), usual.environment(), guests));
-    }
-
-    private static void run(Site where) throws Exception {
-        var plan = Plan.of(SEED, 300, 0, Duration.ZERO, FAULTS, Kind.Menu.SHORT, Duration.ofSeconds(3));
-        Site site = where.with(ChaosRun.ENVIRONMENT);
+    void faults_of_different_kinds_while_orders_are_placed_break_no_invariant() throws Exception {
+        var plan = Plan.of(SEED, 50 * FAULTS, 0, Duration.ZERO, FAULTS, Kind.Menu.SHORT, Duration.ofSeconds(3));
+        Site site = withExampleServices(Site.ofTest("chaos")).with(ChaosRun.ENVIRONMENT);
         var folder = RunFolder.emptied(Path.of("target", "chaos"));
         folder.write(plan);
         try (var rig = Rig.at(site);
@@ -55,5 +40,16 @@ class ChaosIT {
             assertThat(outcome.accepted()).isEqualTo(plan.orders());
             assertThat(outcome.kinds()).isEqualTo(FAULTS);
         }
+    }
+
+    /** Only a build with {@code -Pexamples} has these services of other teams. They are killed during the run, too. */
+    private static Site withExampleServices(Site site) {
+        if (!Boolean.getBoolean("warren.test.examples")) {
+            return site;
+        }
+        var guests = Guests.in(List.of(
+                site.project().resolve("examples/plain-java"),
+                site.project().resolve("tools/released/points-service")));
+        return new Site(site.project(), site.folder(), site.programs(), site.environment(), guests);
     }
 }

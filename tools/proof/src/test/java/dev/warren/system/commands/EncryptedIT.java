@@ -11,6 +11,7 @@ import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.system.launcher.DatabasePart;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Service;
+import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,13 +26,14 @@ import java.sql.DriverManager;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The whole system over TLS, as an operator starts and uses it, in a project folder of its own. */
-@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes more than a minute")
+@NeedsNoSystem
+@Order(NeedsNoSystem.LATE)
 @Tag("slow")
 class EncryptedIT {
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What must hold of a rig once everything is quiet: whatever the checker can tell without the clients' own history. */
-final class Audit {
+public final class Audit {
 
     private static final Duration REST = Duration.ofSeconds(120);
 
@@ -32,7 +32,7 @@ final class Audit {
     private Audit() {}
 
     /** Waits until the rig is quiet and then expects no violation, and every accepted order among those that are there. */
-    static void of(Rig rig, Collection<String> accepted) {
+    public static void of(Rig rig, Collection<String> accepted) {
         expectAll(accepted, evidence(rig));
     }
 

@@ -6,7 +6,6 @@ import dev.warren.local.Await;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
-import dev.warren.system.rig.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,22 +16,16 @@ import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Several instances of a service under load through one edge, while some of them die, freeze and come. In short one service and one
- * round; {@code -Dwarren.churn=PT2M} has three instances of every service and goes round for that time.
- */
+/** Instances of one service are killed, frozen and started while a gateway forwards requests to them. */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 class ChurnIT {
 
     private static final Logger log = LoggerFactory.getLogger(ChurnIT.class);
-    private static final String LONG = "warren.churn";
     /** Its own paths an edge answers itself. */
     private static final String ENTRY = "notification-service";
 
@@ -42,11 +35,6 @@ class ChurnIT {
     private static final Duration CALM = Duration.ofMinutes(4);
 
     @Test
-    @EnabledIfSystemProperty(
-            named = "warren.long",
-            matches = "true",
-            disabledReason = "it takes three quarters of a minute")
-    @DisabledIfSystemProperty(named = LONG, matches = ".+", disabledReason = "the long form runs instead")
     void instances_of_a_service_die_freeze_and_come_and_no_idempotent_request_fails(Rig rig) throws Exception {
         var service = "user-service";
         Stream.of(1, 2).forEach(more -> rig.add(service).launch());
@@ -55,21 +43,7 @@ class ChurnIT {
         rig.awaitReady();
     }
 
-    @Test
-    @EnabledIfSystemProperty(named = LONG, matches = ".+", disabledReason = "it takes minutes, and the whole machine")
-    void instances_of_every_service_die_freeze_and_come_for_long() throws Exception {
-        var settings = Map.of(
-                "MESSAGING_REGISTRY_INTERVAL", Churn.INTERVAL.toString(),
-                "MESSAGING_REGISTRY_EXPIRY", Churn.EXPIRY.toString());
-        try (Rig rig = Rig.at(Site.ofTest("churn").with(settings))) {
-            var services = List.copyOf(rig.names());
-            services.forEach(service -> Stream.of(1, 2).forEach(more -> rig.add(service)));
-            rig.start();
-            churn(rig, services, Duration.parse(System.getProperty(LONG)));
-        }
-    }
-
-    private static void churn(Rig rig, List<String> services, Duration lasts) throws Exception {
+    static void churn(Rig rig, List<String> services, Duration lasts) throws Exception {
         rig.awaitReady();
         ServiceProcess entry = rig.service(ENTRY);
         var churn = new Churn(rig, entry);

@@ -3,18 +3,15 @@ package dev.warren.system.e2e;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.system.load.Load;
+import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A broker of three nodes goes on with two. */
-@EnabledIfSystemProperty(
-        named = "warren.long",
-        matches = "true",
-        disabledReason = "it takes a minute, and the memory of three brokers")
+@BesideTheSharedRig
 @Tag("slow")
 class ClusterIT {
 

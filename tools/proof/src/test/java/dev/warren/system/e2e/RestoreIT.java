@@ -19,6 +19,7 @@ import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Replay;
 import dev.warren.system.replay.Selection;
 import dev.warren.system.replay.Target;
+import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
@@ -43,14 +44,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The disk of the database is lost, and the system comes back from a backup by the steps of docs/operations/backup.md. In the backup an order waits
  * for every service, and what it waits for was in a queue.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes a minute and a half")
+@BesideTheSharedRig
 @Tag("slow")
 class RestoreIT {
 

@@ -14,14 +14,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A version of an event is rolled out and back, one instance after the other, while orders come in. */
 @ExtendWith(SharedRig.class)
-@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes half a minute")
 @Tag("slow")
 class RollingVersionsIT {
 

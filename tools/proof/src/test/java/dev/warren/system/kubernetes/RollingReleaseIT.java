@@ -3,6 +3,7 @@ package dev.warren.system.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.system.e2e.Audit;
 import dev.warren.system.load.Customers;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,7 +26,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -31,7 +33,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * way of another one.
  */
 @ExtendWith(SharedRig.class)
-@EnabledIfSystemProperty(named = "warren.long", matches = "true", disabledReason = "it takes half a minute")
 @Tag("slow")
 class RollingReleaseIT {
 
@@ -39,6 +40,7 @@ class RollingReleaseIT {
     private static final int PAUSE_MILLIS = 20;
 
     private final AtomicReference<Edge> endpoint = new AtomicReference<>();
+    private final Queue<String> orderIds = new ConcurrentLinkedQueue<>();
 
     @Test
     void no_order_is_refused_while_instances_give_way_to_new_ones(Rig rig) throws Exception {
@@ -53,10 +55,11 @@ class RollingReleaseIT {
                     .toList();
             replace(first, second, clients);
             replace(second, first, clients);
-            threads.shutdownNow();
+            threads.shutdown();
         }
         rig.remove(second);
         rig.awaitReady();
+        Audit.of(rig, orderIds);
     }
 
     /** The old one is asked to stop when everybody has heard of the new one, for which the manifests have a pause. */
@@ -70,7 +73,7 @@ class RollingReleaseIT {
     }
 
     /** Places one order after the other, and none any more after the first that is not accepted. */
-    private static final class Client {
+    private final class Client {
 
         private final AtomicInteger accepted = new AtomicInteger();
         private final Future<?> orders;
@@ -79,7 +82,11 @@ class RollingReleaseIT {
             var order = Orders.order(user, "book", 1, "9.99", "pm_card_visa");
             Runnable place = () -> {
                 try {
-                    door.get().post("/orders", order).expect(202);
+                    orderIds.add(door.get()
+                            .post("/orders", order)
+                            .expect(202)
+                            .get("id")
+                            .asText());
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -11,12 +11,10 @@ import dev.warren.system.rig.BesideTheSharedRig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The short form of {@code ./warren chaos --handlers}: each fault once. */
 @BesideTheSharedRig
 @Tag("slow")
-@EnabledIfSystemProperty(named = "warren.long", matches = "true")
 class HandlerChaosIT {
 
     private static final long SEED = 7;
