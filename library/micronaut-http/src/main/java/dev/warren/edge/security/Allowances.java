@@ -51,8 +51,8 @@ final class Allowances {
     /** On a request that was counted before it was refused. */
     private static final String COUNTED = "warren.counted";
 
-    /** Behind a name, whose second count that is. */
-    private static final String PAGE = " looks at the page";
+    /** Loading a page takes about 50 requests, and signing out and in again loads it twice within seconds. */
+    private static final int PAGE_FACTOR = 10;
 
     private final Callers callers;
     private final Proxies proxies;
@@ -60,7 +60,11 @@ final class Allowances {
     private final LoadingCache<Allowance, Bucket> buckets;
 
     /** Under a new limit everybody is counted anew. */
-    private record Allowance(String who, RateLimitSettings limit) {}
+    private record Allowance(String who, boolean isForPage, RateLimitSettings limit) {
+        int factor() {
+            return isForPage ? PAGE_FACTOR : 1;
+        }
+    }
 
     private record NanoTime(LongSupplier source) implements TimeMeter {
 
@@ -94,8 +98,8 @@ final class Allowances {
                 .expireAfter(Expiry.<Allowance, Bucket>accessing((it, bucket) ->
                         Duration.ofSeconds(1 + it.limit().burst() / it.limit().perSecond())))
                 .build(it -> Bucket.builder()
-                        .addLimit(limit -> limit.capacity(it.limit().burst())
-                                .refillGreedy(it.limit().perSecond(), Duration.ofSeconds(1)))
+                        .addLimit(limit -> limit.capacity((long) it.factor() * it.limit().burst())
+                                .refillGreedy((long) it.factor() * it.limit().perSecond(), Duration.ofSeconds(1)))
                         .withCustomTimePrecision(time)
                         .build());
     }
@@ -120,7 +124,7 @@ final class Allowances {
                 .isPresent();
         String who =
                 caller.map(Caller::name).orElseGet(() -> proxies.asked(request).address());
-        ConsumptionProbe taken = buckets.get(new Allowance(isPartOfPage ? who + PAGE : who, limits.get()))
+        ConsumptionProbe taken = buckets.get(new Allowance(who, isPartOfPage, limits.get()))
                 .tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());
     }

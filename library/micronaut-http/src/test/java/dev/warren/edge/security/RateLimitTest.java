@@ -70,7 +70,9 @@ class RateLimitTest {
     void whoever_looks_at_the_page_has_not_spent_what_may_be_asked_of_the_service() {
         String cecil = TestTokens.signed(it -> it.subject(UUID.randomUUID().toString()));
 
-        firstRefused(() -> as(cecil, "/safe/page")).problem(429, "TOO_MANY_REQUESTS");
+        assertThat(refusalsBefore429(200, () -> as(cecil, "/safe/page")))
+                .as("ten times the burst")
+                .isGreaterThanOrEqualTo(100);
         assertThat(as(cecil, "/safe/mine").status()).isEqualTo(200);
     }
 
@@ -139,7 +141,7 @@ class RateLimitTest {
     }
 
     private static int refusalsBefore429(int refusal, Supplier<Answer> question) {
-        for (int refusals = 0; refusals < 200; refusals++) {
+        for (int refusals = 0; refusals < 2000; refusals++) {
             Answer answer = question.get();
             if (answer.status() == 429) {
                 answer.problem(429, "TOO_MANY_REQUESTS");
@@ -148,7 +150,7 @@ class RateLimitTest {
             }
             assertThat(answer.status()).isEqualTo(refusal);
         }
-        throw new AssertionError("200 requests were answered " + refusal);
+        throw new AssertionError("2000 requests were answered " + refusal);
     }
 
     private Answer refusedFrom(String address, String path, String authorization) {

@@ -207,6 +207,10 @@ class PageIT {
 
             signOut(guest);
             signIn(guest, tokens.operator("olga", TOKEN_LIFE), "Live", "Orders", "Waiting", "Services", "Dead letters");
+            // More files than the API's rate limit allows in one burst.
+            for (int reloads = 0; reloads < 4; reloads++) {
+                guest.page().reload();
+            }
             assertThat(guest.complaints()).isEmpty();
         } finally {
             system.remove(secured);

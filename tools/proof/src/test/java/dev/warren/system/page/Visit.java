@@ -48,6 +48,11 @@ final class Visit implements AutoCloseable {
                 complaints.add(message.text());
             }
         });
+        page.onResponse(response -> {
+            if (response.status() == 429) {
+                complaints.add("Rate limited: " + response.url());
+            }
+        });
         page.onPageError(complaints::add);
         page.navigate(url);
     }
