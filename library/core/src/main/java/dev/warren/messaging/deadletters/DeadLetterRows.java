@@ -39,14 +39,17 @@ final class DeadLetterRows {
     /** Their properties may have 128 KiB each. */
     private static final int ROWS_AT_ONCE = 16;
 
-    /** What was sent back and is in the inbox was handled. Ids that are no UUID never get there. */
-    private static final String SETTLE = """
-            update dead_letters set status = 'HANDLED', version = version + 1
-            where status = 'REDRIVEN' and exists (
+    /** Ids that are no UUID never get there. */
+    private static final String IS_IN_INBOX = """
+            exists (
                 select from inbox where inbox.message_id = case
                     when starts_with(handler, ?) then %s
                     when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                     then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
+
+    /** What was sent back and is in the inbox was handled. */
+    private static final String SETTLE =
+            "update dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and " + IS_IN_INBOX;
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
@@ -84,6 +87,12 @@ final class DeadLetterRows {
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
         return select(connection, shown, "id = ?", DeadLetterRows::whole, id).stream()
                 .findFirst();
+    }
+
+    /** Returns a parked dead letter, with its whole body, if a message with its id has been handled. */
+    List<DeadLetter> findDuplicate(Connection connection, UUID id) throws SQLException {
+        String condition = "id = ? and status = 'PARKED' and " + IS_IN_INBOX;
+        return select(connection, Integer.MAX_VALUE, condition, DeadLetterRows::whole, id, Recipient.labelPrefix(participant));
     }
 
     /** With its whole body, and so that nobody else changes it before the transaction ends. */

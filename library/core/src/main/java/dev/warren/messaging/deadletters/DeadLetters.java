@@ -186,7 +186,8 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Sends a parked message back to the handler or decider that failed. Returns when the message is in the outbox,
-     * without waiting for it to be handled. If it fails again, it is parked again without retries.
+     * without waiting for it to be handled. If it fails again, it is parked again without retries. An unreadable
+     * copy of a message that was already handled stays parked.
      *
      * @param force whether to redrive a message that is older than the inbox's retention period, in which case the
      *     inbox cannot detect that a duplicate was already handled
@@ -196,17 +197,34 @@ public final class DeadLetters implements AutoCloseable {
      */
     public DeadLetter redrive(UUID id, boolean force, String actor) throws SQLException {
         var sent = new ArrayList<Message>();
+        boolean failsAgain = isUnreadableDuplicate(id);
         DeadLetter redriven = act(id, Action.REDRIVEN, actor, force ? "forced" : null, (letter, transaction) -> {
             requireWhole(letter);
             if (!force) {
                 requireRemembered(letter);
             }
-            rows.set(transaction, id, Status.REDRIVEN);
-            sent.add(redriven(letter));
-            outbox.insert(transaction, sent, now());
+            if (!failsAgain) {
+                rows.set(transaction, id, Status.REDRIVEN);
+                sent.add(redriven(letter));
+                outbox.insert(transaction, sent, now());
+            }
         });
         relay.accept(sent);
         return redriven;
+    }
+
+    /**
+     * A redriven dead letter counts as handled once its id is in the inbox. If the id is there already, a message that fails
+     * before the inbox is checked would appear handled until it is parked again. The trial calls no handler for a duplicate.
+     */
+    private boolean isUnreadableDuplicate(UUID id) throws SQLException {
+        List<DeadLetter> duplicate = Sql.transact(database, transaction -> rows.findDuplicate(transaction, id));
+        try {
+            return !duplicate.isEmpty() && !Forecast.outcome(trial.of(duplicate)).isEmpty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("The thread was interrupted before dead letter " + id + " was redriven", e);
+        }
     }
 
     /**

@@ -112,7 +112,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
                 || letters.size() < AT_ONCE && letters.getLast().bodySize() <= MessageSize.SMALL;
     }
 
-    private static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
+    static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
         try {
             return trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

@@ -151,6 +151,24 @@ class DeadLettersIT {
     }
 
     @Test
+    void an_unreadable_copy_of_a_handled_message_is_reported_as_handled_only_after_its_repair() throws Exception {
+        Message handled = world.asked(tally, 3);
+        world.publish(handled);
+        world.owe(tally, 3);
+        world.awaitCounted();
+        world.wire.publish(handled.exchange(), handled.routingKey(), handled.properties(), new byte[] {'{'});
+        DeadLetter copy = awaitParked(handled);
+
+        assertThat(letters.redrive(copy.id(), false, "operator").status()).isEqualTo(Status.PARKED);
+
+        var repair = new Edit(copy.version(), Optional.of(handled.body()), Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
+        letters.edit(copy.id(), repair, "operator");
+        letters.redrive(copy.id(), false, "operator");
+        awaitStatus(copy.id(), Status.HANDLED);
+        assertThat(totalsOnceRelayed()).containsExactly(3L);
+    }
+
+    @Test
     void what_is_sent_back_after_the_repair_is_handled_once_under_its_own_id() throws Exception {
         TallyDecider.IN_BAD_TIMES.add(tally);
         Message bad = parkedAmount(TallyDecider.UNLUCKY);
