@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.local.Await;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -93,6 +94,7 @@ class ReleasedSagasIT {
         DataSource database = tables.pool();
         try (var pool = (AutoCloseable) database;
                 var warren = trips(database).broker(vhost.amqpUri().toString()).start()) {
+            warren.awaitBroker(Await.LIMIT);
             boolean startedAgain = warren.transact(it -> warren.startSaga(it, TRIP, new Trip("ended", 100, null)));
             assertThat(startedAgain).as("the completed saga starts again").isFalse();
 
