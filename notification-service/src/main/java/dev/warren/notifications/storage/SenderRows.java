@@ -32,9 +32,7 @@ final class SenderRows implements SendingRights {
     @Override
     public int keep(Collection<NotificationId> mails, Instant now) throws SQLException {
         var deadline = now.plus(Sending.WINDOW);
-        try (var connection = database.getConnection()) {
-            var ids = Sql.array("uuid", mails, NotificationId::value);
-            return Sql.update(connection, KEEP, deadline, sender, ids, deadline, sender);
-        }
+        var ids = Sql.array("uuid", mails, NotificationId::value);
+        return Sql.transact(database, it -> Sql.update(it, KEEP, deadline, sender, ids, deadline, sender));
     }
 }

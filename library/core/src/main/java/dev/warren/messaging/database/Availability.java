@@ -28,8 +28,8 @@ public final class Availability {
     private Availability() {}
 
     /**
-     * Runs a write that changes nothing, in a new transaction. Discards read-only connections until it gets one that is
-     * writable or new, so one call gets past all that a pool has kept from before a fail-over.
+     * Runs a write that changes nothing, in a new transaction. Discards connections that are read-only or do not find the tables
+     * until it gets one that works or is new, so one call gets past all that a pool has kept from before a fail-over.
      *
      * @throws SQLException with the cause if the database is unreachable or read-only
      */
@@ -41,15 +41,27 @@ public final class Availability {
             try {
                 run(transactions, transaction -> {
                     mayBeStale.set(isFirst || wasOpenedBefore(transaction, began));
-                    return Sql.update(transaction, WRITE);
+                    try {
+                        return Sql.update(transaction, WRITE);
+                    } catch (SQLException e) {
+                        if (isMissingTable(e)) {
+                            transaction.abort(Runnable::run);
+                        }
+                        throw e;
+                    }
                 });
                 return;
             } catch (SQLException | RuntimeException e) {
-                if (!Failures.isReadOnly(e) || !mayBeStale.get() || discarded == MOST_DISCARDED) {
+                if (!(Failures.isReadOnly(e) || isMissingTable(e)) || !mayBeStale.get() || discarded == MOST_DISCARDED) {
                     throw e;
                 }
             }
         }
+    }
+
+    /** Application code may have left another search path in the session. */
+    private static boolean isMissingTable(Throwable e) {
+        return Failures.sqlState(e).filter("42P01"::equals).isPresent();
     }
 
     private static boolean wasOpenedBefore(Connection connection, long nanoTime) throws SQLException {

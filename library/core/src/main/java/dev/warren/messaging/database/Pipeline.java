@@ -1,5 +1,6 @@
 package dev.warren.messaging.database;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import static java.util.stream.Collectors.joining;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
@@ -56,9 +57,11 @@ public final class Pipeline {
         return call;
     }
 
-    /** Sends the waiting statements together with a commit. Does nothing if none waits. */
+    /** Sends the waiting statements, together with a commit if the connection allows that. The caller commits as well. */
     public void flushAndCommit() throws SQLException {
-        if (!waiting.isEmpty()) {
+        if (!waiting.isEmpty() && !BorrowedConnection.mayCommitInStatement(target)) {
+            flush();
+        } else if (!waiting.isEmpty()) {
             waiting.add(new Call<>("commit", null, new Object[0]));
             // No reader may run: its failure would be taken for a rollback.
             send(false);

@@ -1,5 +1,6 @@
 package dev.warren.messaging.database;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.io.ByteArrayInputStream;
@@ -80,33 +81,24 @@ public final class Sql {
 
     /**
      * Runs the work in a new transaction, commits it, and returns the work's result. If the work throws an exception,
-     * the transaction is rolled back and the exception is rethrown.
+     * the transaction is rolled back and the exception is rethrown. The connection returns to the pool with the
+     * auto-commit mode, isolation level, read-only flag, schema and network timeout that it had.
      *
      * @throws SQLException if the work or the commit fails, or if the work caught an SQL error that aborted the
      *     transaction
      */
     public static <T> T transact(DataSource database, Work<T> work) throws SQLException {
-        try (Connection transaction = database.getConnection()) {
-            transaction.setAutoCommit(false);
+        try (var borrowed = BorrowedConnection.forTransactions(database)) {
+            Connection transaction = borrowed.connection();
             try {
                 T result = work.in(transaction);
                 TransactionState.requireNotAborted(transaction);
-                transaction.commit();
+                borrowed.commit();
                 return result;
-            } catch (SQLException | RuntimeException | Error e) {
+            } catch (Throwable e) {
                 Availability.discardIfReadOnly(transaction, e);
-                rollback(transaction, e);
                 throw e;
             }
-        }
-    }
-
-    private static void rollback(Connection transaction, Throwable cause) {
-        try {
-            transaction.rollback();
-        } catch (SQLException e) {
-            // The connection is gone, and the transaction with it.
-            cause.addSuppressed(e);
         }
     }
 
@@ -152,8 +144,8 @@ public final class Sql {
     /** Runs a query on a connection from the data source, closes the connection, and returns all rows. */
     public static <T> List<T> select(DataSource database, String sql, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
-        try (var connection = database.getConnection()) {
-            return select(connection, sql, reader, values);
+        try (var borrowed = BorrowedConnection.forReading(database)) {
+            return select(borrowed.connection(), sql, reader, values);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.messaging.database;
 
+import dev.warren.internal.jdbc.Driver;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.postgresql.core.TransactionState.IDLE;
 
@@ -32,6 +33,9 @@ public record Timeouts(Duration statement, Duration lock, Duration idleInTransac
     public Connection setInEachTransaction(Connection connection) throws SQLException {
         var driver = connection.unwrap(BaseConnection.class);
         return Forwarding.to(connection, Connection.class, call -> {
+            if (call.name().equals("isWrapperFor") && call.arguments()[0] == Driver.PreparesTransactions.class) {
+                return true;
+            }
             // A savepoint can begin a transaction too.
             if (call.name().equals("setSavepoint") && !driver.getAutoCommit() && driver.getTransactionState() == IDLE) {
                 set(driver, "local");
@@ -58,32 +62,16 @@ public record Timeouts(Duration statement, Duration lock, Duration idleInTransac
         if (executed instanceof PreparedStatement) {
             // A cursor would end with the transaction. The driver uses none in auto-commit mode either.
             executed.setFetchSize(0);
-            return inTransaction(connection, call);
+            return Driver.inTransaction(connection, () -> {
+                set(connection, "local");
+                return call.proceed();
+            });
         }
         // This may be DDL that cannot run in a transaction, so the driver cancels it instead of the server.
         if (executed.getQueryTimeout() == 0) {
             executed.setQueryTimeout((int) statement.toSeconds());
         }
         return call.proceed();
-    }
-
-    private @Nullable Object inTransaction(Connection connection, Call call) throws SQLException {
-        connection.setAutoCommit(false);
-        try {
-            set(connection, "local");
-            Object result = call.proceed();
-            connection.commit();
-            connection.setAutoCommit(true);
-            return result;
-        } catch (SQLException | RuntimeException | Error e) {
-            try {
-                connection.rollback();
-                connection.setAutoCommit(true);
-            } catch (SQLException lost) {
-                e.addSuppressed(lost);
-            }
-            throw e;
-        }
     }
 
     private void set(Connection connection, String scope) throws SQLException {

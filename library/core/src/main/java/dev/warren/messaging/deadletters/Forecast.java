@@ -1,5 +1,6 @@
 package dev.warren.messaging.deadletters;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.broker.MessageSize;
@@ -84,9 +85,9 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
         long skipped = 0;
         while (ids.hasNext()) {
             var letters = new ArrayList<DeadLetter>();
-            try (var connection = database.getConnection()) {
+            try (var borrowed = BorrowedConnection.forReading(database)) {
                 while (ids.hasNext() && hasRoom(letters)) {
-                    rows.find(connection, ids.next(), Integer.MAX_VALUE).ifPresent(letters::add);
+                    rows.find(borrowed.connection(), ids.next(), Integer.MAX_VALUE).ifPresent(letters::add);
                 }
             }
             matching += letters.size();

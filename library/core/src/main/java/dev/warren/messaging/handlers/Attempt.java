@@ -86,7 +86,7 @@ final class Attempt {
             if (pipeline == null) {
                 environment.transact(transaction -> inTransaction(transaction, null));
             } else {
-                pipeline.transact(tasks.getFirst(), this::inTransaction);
+                pipeline.transact(this::inTransaction);
             }
         } catch (Throwable e) {
             return thrown != null ? thrown : e;
@@ -140,8 +140,7 @@ final class Attempt {
                 unhandled.add(task.inboxId());
             } else {
                 called = true;
-                call(task, transaction);
-                claimed.requireIntact(transaction);
+                call(task, transaction, claimed);
                 results.add(Result.HANDLED);
                 if (hasOrder) {
                     predecessors.add(task.event().id());
@@ -156,7 +155,7 @@ final class Attempt {
         }
     }
 
-    private void call(Task task, Connection transaction) throws Throwable {
+    private void call(Task task, Connection transaction, Claim claimed) throws Throwable {
         var invocation = new Invocation(task, transaction, published);
         Throwable failure = task.handler().execution().batchSize() > 1
                 ? invoker.intercepted(task, () -> invoker.call(task, invocation))
@@ -164,6 +163,7 @@ final class Attempt {
         if (failure != null) {
             throw failure;
         }
+        claimed.requireIntact(transaction);
     }
 
     /** Moves the events that were held for these into the outbox. */

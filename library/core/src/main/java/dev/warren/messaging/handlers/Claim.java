@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Inbox;
@@ -91,9 +92,10 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
                 : "";
     }
 
-    /** Throws if a commit would not include the claimed rows. */
+    /** To be called after a handler. Throws if a commit would not include the claimed rows. */
     void requireIntact(Connection transaction) throws SQLException {
         TransactionState.requireNotAborted(transaction);
+        BorrowedConnection.restoreSchema(transaction);
         if (!marker.equals(applicationName(transaction)) && !new Inbox().containsAll(transaction, ids)) {
             throw new IllegalStateException("A handler rolled back the transaction of its event."
                     + " Throw an exception instead, or roll back to a savepoint");

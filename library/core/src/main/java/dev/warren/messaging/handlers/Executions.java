@@ -134,7 +134,7 @@ final class Executions {
             boolean lost = hasLostConnection(attempt, failure);
             boolean outage = (lost || Failures.of(failure) == Failures.OUTAGE) && outages.awaitEnd(task.delivery());
             revokeClaim(attempt, task);
-            boolean free = outage || (lost && !attempt.called);
+            boolean free = outage || (lost && !attempt.called) || hasMetAnotherSearchPath(attempt, failure);
             if (!free && ++calls >= mostCalls(failure, lost)) {
                 settlement.fail(task, failure);
                 return;
@@ -157,6 +157,11 @@ final class Executions {
         return attempt.committing
                 ? CONNECTION_LOST.matcher(state).matches()
                 : attempt.connectionClosed && !TRANSACTION_TIMEOUTS.contains(state);
+    }
+
+    /** The check for an outage has found the inbox, and has discarded the connection on which the claim did not. */
+    private static boolean hasMetAnotherSearchPath(Attempt attempt, Throwable failure) {
+        return attempt.connected && attempt.claim == null && Failures.sqlState(failure).filter("42P01"::equals).isPresent();
     }
 
     private static int mostCalls(Throwable failure, boolean lostConnection) {

@@ -1,5 +1,7 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.messaging.database.Availability;
+import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
@@ -22,11 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Pipeline implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
     /** After this the connection goes back to the pool, and other groups of threads get their turn at it. */
     private static final Duration LONGEST = Duration.ofMillis(100);
 
-    private record Claimed(Task task, Connection transaction, Claim claim) {}
+    private record Claimed(Task task, BorrowedConnection borrowed, Claim claim) {}
 
     private final Environment environment;
     private final Backlog backlog;
@@ -56,53 +57,44 @@ final class Pipeline implements AutoCloseable {
         void in(Connection transaction, @Nullable Claim claim) throws SQLException;
     }
 
-    /** Hands over the task that the last commit has claimed, or null. The caller passes it to {@link #transact} and finishes it. */
+    /** Hands over the task that the last commit has claimed, or null. The caller handles it in {@link #transact} and finishes it. */
     @Nullable
     Task next() {
         handedOver = true;
         return next == null ? null : next.task();
     }
 
-    /** Returns only if the task's transaction is committed. */
-    void transact(Task task, Work work) throws SQLException {
+    /** Returns only if the transaction is committed. */
+    void transact(Work work) throws SQLException {
         Claimed claimed = next;
         next = null;
-        Connection transaction = claimed == null ? environment.database().getConnection() : claimed.transaction();
+        var borrowed = claimed == null ? BorrowedConnection.forTransactions(environment.database()) : claimed.borrowed();
         try {
-            transaction.setAutoCommit(false);
-            String session = claimed == null
-                    ? Claim.applicationName(transaction)
-                    : claimed.claim().session();
+            Connection transaction = borrowed.connection();
+            String session = claimed == null ? Claim.applicationName(transaction) : claimed.claim().session();
             work.in(transaction, claimed == null ? null : claimed.claim());
             TransactionState.requireNotAborted(transaction);
-            // If the handler has switched it on, an unused claim could not be rolled back.
-            transaction.setAutoCommit(false);
-            Task following = System.nanoTime() - began < LONGEST.toNanos()
+            Task following = System.nanoTime() - began < LONGEST.toNanos() && BorrowedConnection.mayCommitInStatement(transaction)
                     ? backlog.poll(it -> accepts(it) && mayStart.test(it))
                     : null;
             if (following == null) {
-                transaction.commit();
+                borrowed.commit();
             } else {
-                commitAndClaim(transaction, task, following, session);
+                commitAndClaim(borrowed, following, session);
             }
         } finally {
             if (next == null) {
-                release(transaction);
+                borrowed.close();
             }
         }
     }
 
-    private void commitAndClaim(Connection transaction, Task task, Task following, String session) throws SQLException {
+    /** If this throws, either the commit or the claim has failed, and only the inbox can tell which. */
+    private void commitAndClaim(BorrowedConnection borrowed, Task following, String session) throws SQLException {
         try {
-            Claim claim = Claim.afterCommit(
-                    transaction, following, session, environment.machine().now());
-            next = new Claimed(following, transaction, claim);
+            Claim claim = Claim.afterCommit(borrowed.connection(), following, session, environment.machine().now());
+            next = new Claimed(following, borrowed, claim);
             handedOver = false;
-        } catch (SQLException e) {
-            // Either the commit or the claim has failed, and only the inbox can tell which.
-            if (!isInInbox(transaction, task, e)) {
-                throw e;
-            }
         } finally {
             if (next == null) {
                 backlog.putBack(following);
@@ -110,29 +102,11 @@ final class Pipeline implements AutoCloseable {
         }
     }
 
-    private static boolean isInInbox(Connection connection, Task task, SQLException failure) {
-        try {
-            connection.rollback();
-            return new Inbox().containsAll(connection, List.of(task.inboxId()));
-        } catch (SQLException e) {
-            failure.addSuppressed(e);
-            return false;
-        }
-    }
-
-    private static void release(Connection transaction) {
-        try (transaction) {
-            transaction.rollback();
-        } catch (SQLException e) {
-            log.debug("The database connection was lost, which also ends its transaction: {}", e.getMessage());
-        }
-    }
-
     /** Rolls back a claim that was not used. */
     @Override
     public void close() {
         if (next != null) {
-            release(next.transaction());
+            next.borrowed().close();
             if (!handedOver) {
                 backlog.putBack(next.task());
             }

@@ -1,5 +1,6 @@
 package dev.warren.messaging.retention;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Waits;
@@ -104,9 +105,8 @@ public final class Cleaner implements AutoCloseable {
     }
 
     private int batch(AgedRows table, int limit) throws SQLException {
-        try (var connection = database.getConnection()) {
-            connection.setAutoCommit(true);
-            int cleaned = table.clean(connection, clock.instant(), limit);
+        try (var borrowed = BorrowedConnection.inAutoCommit(database)) {
+            int cleaned = table.clean(borrowed.connection(), clock.instant(), limit);
             counter(table).increment(cleaned);
             return cleaned;
         }

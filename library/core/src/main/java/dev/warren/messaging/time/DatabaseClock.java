@@ -1,5 +1,6 @@
 package dev.warren.messaging.time;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Waits;
@@ -82,9 +83,9 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
     }
 
     private boolean measure(DataSource database) {
-        try (var connection = database.getConnection()) {
+        try (var borrowed = BorrowedConnection.forReading(database)) {
             long asked = System.nanoTime();
-            var told = Sql.select(connection, "select clock_timestamp() as now", row -> row.time("now"));
+            var told = Sql.select(borrowed.connection(), "select clock_timestamp() as now", row -> row.time("now"));
             learn(told.getFirst(), asked, System.nanoTime());
             return true;
         } catch (SQLException e) {
