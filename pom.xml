@@ -878,6 +878,7 @@
                                 <excludes>
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
+                                    <exclude>dev.warren.internal</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

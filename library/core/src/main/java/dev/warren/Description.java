@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.schema.Schema;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.Repeats.Repeat;
@@ -136,7 +137,7 @@ final class Description {
     }
 
     private List<HandlerDefinition> declaredHandlers() {
-        return handlers(Description::notStarted, saga -> Description::notStarted);
+        return handlers(new Schema(null), Description::notStarted, saga -> Description::notStarted);
     }
 
     private static Warren.Transaction notStarted(Invocation invocation) {
@@ -150,7 +151,7 @@ final class Description {
      * @throws IllegalArgumentException if two handlers have the same name but differ in how they run
      */
     List<HandlerDefinition> handlers(
-            Function<Invocation, Warren.Transaction> transactions,
+            Schema schema, Function<Invocation, Warren.Transaction> transactions,
             Function<String, HandlerDefinition.Body> sagaBodies) {
         var ofApplication = handlers.stream()
                 .flatMap(handler -> consumed.stream()
@@ -159,7 +160,7 @@ final class Description {
                                 definition(event),
                                 retries.getOrDefault(handler.event(), Retries.DEFAULT),
                                 transactions)))
-                .map(this::erasing);
+                .map(handler -> erasing(handler, schema));
         var ofSagas = sagas.consumedByHandler().entrySet().stream()
                 .flatMap(saga -> consumed.stream()
                         .filter(event -> saga.getValue().contains(upcast(event)))
@@ -191,7 +192,7 @@ final class Description {
     }
 
     /** Makes a handler of the erasing event erase its subject first, in the same transaction. */
-    private HandlerDefinition erasing(HandlerDefinition handler) {
+    private HandlerDefinition erasing(HandlerDefinition handler, Schema schema) {
         Privacy privacy = privacy();
         if (!privacy.endsWith(handler.type()) || !handler.execution().transactional()) {
             return handler;
@@ -199,7 +200,7 @@ final class Description {
         Events events = events();
         HandlerDefinition.Body body = call -> {
             UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
-            new Erasures(privacy).erase(Objects.requireNonNull(call.transaction()), List.of(subject), Instant.now());
+            new Erasures(privacy).erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
             handler.body().call(call);
         };
         return new HandlerDefinition(

@@ -41,8 +41,8 @@ public final class HeldEvents {
     public record Awaited(UUID event, Instant since) {}
 
     private static final String AWAITED = """
-            select waits_for::uuid as inbox_id, held_at, properties from held_events as held
-            where not exists (select from held_events where message_id = held.waits_for) order by held_at limit ?""";
+            select waits_for::uuid as inbox_id, held_at, properties from /*warren.*/held_events as held
+            where not exists (select from /*warren.*/held_events where message_id = held.waits_for) order by held_at limit ?""";
 
     /** An awaited event, and the handler that waits for it. */
     private record Wait(Recipient recipient, Awaited awaited) {}
@@ -122,13 +122,13 @@ public final class HeldEvents {
         var names = new Sql.Values("text", types.toArray());
         if (!before.containsAll(types)) {
             awaitBroker.run();
-            String insert = "insert into ordered_types select unnest(?::text[]), ? on conflict do nothing";
+            String insert = "insert into /*warren.*/ordered_types select unnest(?::text[]), ? on conflict do nothing";
             Sql.transact(
                     database,
                     it -> Sql.update(it, insert, names, clock.instant().truncatedTo(ChronoUnit.MILLIS)));
         }
         if (!types.containsAll(before)) {
-            Sql.transact(database, it -> Sql.update(it, "delete from ordered_types where type <> all(?)", names));
+            Sql.transact(database, it -> Sql.update(it, "delete from /*warren.*/ordered_types where type <> all(?)", names));
             for (var wait : waits(Integer.MAX_VALUE)) {
                 release(wait.recipient(), wait.awaited().event());
             }

@@ -16,14 +16,14 @@ import org.apiguardian.api.API;
 public final class OperatorLog {
 
     private static final String INSERT =
-            "insert into warren_console_audit (at, id, action, target, actor) values (?, ?, ?, ?, ?)";
+            "insert into /*warren.*/warren_console_audit (at, id, action, target, actor) values (?, ?, ?, ?, ?)";
 
     private static final String LATEST = """
-            (select at, action, target, actor from warren_console_audit order by at desc limit ?)
+            (select at, action, target, actor from /*warren.*/warren_console_audit order by at desc limit ?)
             union all
-            (select at, action, 'dead letter ' || dead_letter_id, by_whom from dead_letter_audit order by at desc limit ?)
+            (select at, action, 'dead letter ' || dead_letter_id, by_whom from /*warren.*/dead_letter_audit order by at desc limit ?)
             union all
-            (select at, action, 'saga ' || saga || ' ' || key, actor from warren_saga_audit order by at desc limit ?)
+            (select at, action, 'saga ' || saga || ' ' || key, actor from /*warren.*/warren_saga_audit order by at desc limit ?)
             order by at desc limit ?""";
 
     public record Entry(Instant at, String action, String target, String actor) {}

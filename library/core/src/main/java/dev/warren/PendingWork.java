@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 record PendingWork(Participant service, Messaging.Infrastructure infrastructure, OpenDeliveries deliveries) {
 
     /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
-    private static final String OUTBOX = "select count(*) as messages from outbox where said_at <= ? or exchange = ?";
+    private static final String OUTBOX = "select count(*) as messages from /*warren.*/outbox where said_at <= ? or exchange = ?";
 
     /** A message that the broker is moving between two places is in neither, so one look is not enough. */
     private static final int QUIET_LOOKS = 3;

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.schema.Schema;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
@@ -44,6 +45,7 @@ final class Publisher {
     private final Set<Class<?>> ordered;
     private final Contract<Object> contract;
     private final CommitWatcher commits;
+    private final Schema schema;
     private final Clock clock;
     private final Duration claimAge;
     private final Consumer<List<Message>> relay;
@@ -63,6 +65,7 @@ final class Publisher {
             EventMessages<Object> messages,
             Description service,
             CommitWatcher commits,
+            Schema schema,
             Clock clock,
             Duration claimAge,
             Consumer<List<Message>> relay) {
@@ -71,6 +74,7 @@ final class Publisher {
         this.ordered = service.ordered();
         this.contract = service.contract();
         this.commits = commits;
+        this.schema = schema;
         this.clock = clock;
         this.claimAge = claimAge;
         this.relay = relay;
@@ -79,7 +83,7 @@ final class Publisher {
     /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
     Optional<ReportedTransaction> reportCommit(Connection connection) {
         var transaction = new ReportedTransaction(
-                connection, relay, commits::relayIfCommitted, it -> reported.remove(connection, it));
+                schema.on(connection), relay, commits::relayIfCommitted, it -> reported.remove(connection, it));
         return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
     }
 
@@ -118,7 +122,7 @@ final class Publisher {
                 trace(cause),
                 intercepted(event, headers));
         if (ordered.contains(event.getClass())) {
-            message = Predecessors.name(transaction, contract.subject().apply(event), message, now);
+            message = Predecessors.name(schema.on(transaction), contract.subject().apply(event), message, now);
         }
         store(transaction, message, said, cause);
     }
@@ -135,15 +139,15 @@ final class Publisher {
     private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Invocation cause)
             throws SQLException {
         var erased = messages.erased(message.properties().getType(), event.event());
-        new Erasures(contract.privacy()).erase(transaction, erased.stream().toList(), event.at());
-        ReportedTransaction report = reported.get(transaction);
+        new Erasures(contract.privacy()).erase(schema.on(transaction), erased.stream().toList(), event.at());
+        ReportedTransaction report = reported.get(Schema.unwrap(transaction));
         if (report != null) {
             report.insert(message, event.at());
             FailPoint.BEFORE_CALLERS_COMMIT.reached();
             return;
         }
-        outbox.insertNew(transaction, message, event.at());
-        if (cause != null && cause.transaction() == transaction) {
+        outbox.insertNew(schema.on(transaction), message, event.at());
+        if (cause != null && cause.transaction() == Schema.unwrap(transaction)) {
             cause.stored(message);
         } else {
             FailPoint.BEFORE_CALLERS_COMMIT.reached();
@@ -190,7 +194,7 @@ final class Publisher {
             throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
         var message = write(transaction, id, new PublishedEvent(event, micros(time), time), causation, trace, headers);
-        outbox.insertUntil(transaction, message, time, claimAge);
+        outbox.insertUntil(schema.on(transaction), message, time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
         return id;
@@ -203,7 +207,7 @@ final class Publisher {
 
     /** Whether it was there and not due yet. */
     boolean cancel(Connection transaction, UUID id) throws SQLException {
-        return outbox.cancel(transaction, id, clock.instant());
+        return outbox.cancel(schema.on(transaction), id, clock.instant());
     }
 
     private Message write(

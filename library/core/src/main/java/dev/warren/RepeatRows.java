@@ -26,7 +26,7 @@ final class RepeatRows {
      * locked rows, so none is published while it is being replaced.
      */
     private static final String SELECT = """
-            select id, routing_key, properties, said_at from outbox
+            select id, routing_key, properties, said_at from /*warren.*/outbox
             where said_at > ? and get_byte(uuid_send(id), 6) >> 4 = 3
             order by said_at, id for update""";
 
@@ -80,6 +80,6 @@ final class RepeatRows {
     }
 
     static void delete(Connection transaction, UUID id) throws SQLException {
-        Sql.update(transaction, "delete from outbox where id = ?", id);
+        Sql.update(transaction, "delete from /*warren.*/outbox where id = ?", id);
     }
 }

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -48,7 +49,7 @@ public final class Sagas {
     private static final int LONGEST_TEXT = 1_000;
 
     private static final String AUDIT =
-            "insert into warren_saga_audit (saga, key, action, step, actor, note, at) values (?, ?, ?, ?, ?, ?, ?)";
+            "insert into /*warren.*/warren_saga_audit (saga, key, action, step, actor, note, at) values (?, ?, ?, ?, ?, ?, ?)";
 
     private record Parts(
             SagaTransactions transactions,
@@ -184,18 +185,22 @@ public final class Sagas {
     }
 
     <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return transactions().start(transaction, transactions().engine().command(saga.name(), saga.start(data)));
+        return transactions().start(inSchema(transaction), transactions().engine().command(saga.name(), saga.start(data)));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {
         requireText("reason", reason);
         SagaKey instance = key(saga.name(), key);
         return transactions()
-                .apply(transaction, new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
+                .apply(inSchema(transaction), new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
     }
 
     private SagaKey key(String saga, Object key) {
         return new SagaKey(programs().get(saga).name(), SagaModel.keyText(saga, key));
+    }
+
+    private Connection inSchema(Connection transaction) {
+        return Schema.of(queries().database()).on(transaction);
     }
 
     private SagaTransactions transactions() {

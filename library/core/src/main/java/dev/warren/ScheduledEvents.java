@@ -28,11 +28,11 @@ public final class ScheduledEvents {
 
     /** {@code claimed_at} precedes the due time by a fixed amount, and has an index. */
     private static final String PAGE = """
-            select id, properties, said_at, claimed_at from outbox
+            select id, properties, said_at, claimed_at from /*warren.*/outbox
             where said_at > ? and %s = ? and claimed_at >= ? and (claimed_at, id) > (?, ?)
             order by claimed_at, id limit ?""".formatted(KIND);
 
-    private static final String CANCEL = "delete from outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
+    private static final String CANCEL = "delete from /*warren.*/outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
 
     public enum Kind {
         DELAYED,

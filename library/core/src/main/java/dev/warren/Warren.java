@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -85,13 +86,12 @@ public final class Warren implements AutoCloseable {
         commits = new CommitWatcher(infrastructure.database(), relay);
         publisher = new Publisher(
                 messages,
-                service,
-                commits,
+                service, commits, Schema.of(infrastructure.database()),
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 relay);
         sagas = new SagaRuntime(service, messaging, publisher);
-        definitions = service.handlers(it -> new HandlerTransaction(it, publisher, sagas.operations), sagas::body);
+        definitions = service.handlers(Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations), sagas::body);
         repeats = new Repeats(
                 service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
     }

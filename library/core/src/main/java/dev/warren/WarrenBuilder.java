@@ -1,5 +1,7 @@
 package dev.warren;
 
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -284,8 +286,9 @@ public final class WarrenBuilder {
      * @return why the start would be refused, each reason with its number of instances; empty if it would not
      */
     public List<String> checkSagas() throws SQLException {
+        var schema = new Schema(Settings.read(MessagingConfiguration.class, (setting, type) -> settings.get(setting)).schema());
         var check = new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
-        return Sql.transact(given(database, "database"), check::problems);
+        return Sql.transact(schema.on(given(database, "database")), check::problems);
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */

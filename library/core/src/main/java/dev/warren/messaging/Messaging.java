@@ -1,5 +1,6 @@
 package dev.warren.messaging;
 
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.rabbitmq.client.Address;
@@ -190,15 +191,17 @@ public final class Messaging implements AutoCloseable {
      */
     public Messaging(Settings.Source settings, Infrastructure infrastructure) {
         Connections.requireClient();
-        this.infrastructure = infrastructure;
         configuration = Settings.read(MessagingConfiguration.class, settings);
+        var schema = new Schema(configuration.schema());
+        this.infrastructure = new Infrastructure(infrastructure.broker(), infrastructure.nodes(), schema.on(infrastructure.database()),
+                schema.on(infrastructure.transactions()), infrastructure.aged(), infrastructure.meters(), infrastructure.tracing(), infrastructure.clock());
         deadLetterSettings = Settings.read(DeadLetterSettings.class, settings);
         handlerSettings = Settings.read(HandlerSettings.class, settings);
         retention = Settings.read(RetentionSettings.class, settings);
         requestSettings = Settings.read(RequestSettings.class, settings);
         topology = Settings.read(TopologySettings.class, settings);
         cleaner = new Cleaner(
-                infrastructure.database(),
+                this.infrastructure.database(),
                 Stream.concat(retention.tables().stream(), infrastructure.aged().stream())
                         .toList(),
                 retention,

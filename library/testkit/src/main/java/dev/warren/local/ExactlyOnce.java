@@ -28,6 +28,13 @@ public final class ExactlyOnce {
     private static final Duration QUIET = Duration.ofSeconds(2);
 
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final String UNPUBLISHED = "select id || ' is not published' from %s where said_at <= now()";
+
+    /** Without Warren's tables on the search path, they are wherever {@code messaging.schema} has put them. */
+    private static final String OUTBOXES = """
+            select unnest(coalesce(array_agg(relnamespace::regnamespace || '.outbox'), '{outbox}')) from pg_class
+            where relname = 'messaging_schema_history' and to_regclass('messaging_schema_history') is null""";
+
     private static final int NAMED = 20;
 
     private final DataSource publisher;
@@ -77,8 +84,8 @@ public final class ExactlyOnce {
     private List<String> violations(DataSource consumer, String effects) {
         return Stream.concat(
                         compare(column(publisher, causes), column(consumer, effects)).stream(),
-                        column(publisher, "select id || ' is not published' from outbox where said_at <= now()")
-                                .stream())
+                        column(publisher, OUTBOXES).stream()
+                                .flatMap(outbox -> column(publisher, UNPUBLISHED.formatted(outbox)).stream()))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ public final class Availability {
 
     /** Every message needs both tables, so a lock on either is an outage. */
     private static final String WRITE =
-            "with unchanged as (delete from outbox where false) delete from inbox where false";
+            "with unchanged as (delete from /*warren.*/outbox where false) delete from /*warren.*/inbox where false";
 
     private static final String SESSION_AGE = """
             select (1000 * extract(epoch from clock_timestamp() - backend_start))::bigint as millis

@@ -56,7 +56,7 @@ public final class Audit {
         Sql.update(
                 transaction,
                 """
-                insert into dead_letter_audit (dead_letter_id, message_id, action, by_whom, note, at)
+                insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, note, at)
                 values (?, ?, ?, ?, ?, ?)""",
                 letter.id(),
                 letter.messageId(),
@@ -70,7 +70,7 @@ public final class Audit {
     static List<Entry> of(DataSource database, UUID letter) throws SQLException {
         return Sql.select(
                 database,
-                "select action, by_whom, note, at from dead_letter_audit where dead_letter_id = ? order by id",
+                "select action, by_whom, note, at from /*warren.*/dead_letter_audit where dead_letter_id = ? order by id",
                 row -> new Entry(
                         row.constant(Action.class, "action"), row.text("by_whom"), row.text("note"), row.time("at")),
                 letter);

@@ -30,22 +30,22 @@ public final class DeadLetterGroups {
             hashtextextended(handler || ' ' || coalesce(type, '') || ' '
                 || regexp_replace(left(reason, 1000), '[0-9A-Za-z_-]*[0-9][0-9A-Za-z_-]*', '#', 'g'), 0)""";
 
-    public static final String INDEX_DEFINITION = "on dead_letters (" + KEY + ", id) where status = 'PARKED'";
+    public static final String INDEX_DEFINITION = "on /*warren.*/dead_letters (" + KEY + ", id) where status = 'PARKED'";
 
     /** Jumps from key to key in the index, because {@code group by} would read every row. */
     private static final String GROUPS = """
             with recursive keys (key, id) as (
-                (select %1$s, id from dead_letters where status = 'PARKED' and %1$s <= ? order by 1 desc, 2 desc limit 1)
+                (select %1$s, id from /*warren.*/dead_letters where status = 'PARKED' and %1$s <= ? order by 1 desc, 2 desc limit 1)
                 union all
                 select next.* from keys, lateral (
-                    select %1$s, id from dead_letters
+                    select %1$s, id from /*warren.*/dead_letters
                     where status = 'PARKED' and %1$s < keys.key order by 1 desc, 2 desc limit 1) as next)
             select key, handler, type, reason, last_failed_at,
-                   (select count(*) from (select from dead_letters where status = 'PARKED' and %1$s = page.key
+                   (select count(*) from (select from /*warren.*/dead_letters where status = 'PARKED' and %1$s = page.key
                                           order by id desc limit %2$s) as counted) as letters
-            from (select * from keys limit ?) as page join dead_letters using (id) order by key desc""".formatted(KEY, MOST_COUNTED);
+            from (select * from keys limit ?) as page join /*warren.*/dead_letters using (id) order by key desc""".formatted(KEY, MOST_COUNTED);
 
-    private static final String IN_GROUP = " from dead_letters where status = 'PARKED' and " + KEY + " = ? ";
+    private static final String IN_GROUP = " from /*warren.*/dead_letters where status = 'PARKED' and " + KEY + " = ? ";
 
     /**
      * @param reason that of the newest dead letter

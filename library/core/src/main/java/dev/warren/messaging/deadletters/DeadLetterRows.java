@@ -21,7 +21,7 @@ final class DeadLetterRows {
 
     /** A copy that arrives twice changes nothing; a failure after a redrive, or after anything else, opens the row again. */
     private static final String STORE = """
-            insert into dead_letters (id, message_id, body_hash, type, reason, handler, attempts,
+            insert into /*warren.*/dead_letters (id, message_id, body_hash, type, reason, handler, attempts,
                                       first_failed_at, last_failed_at, status, version, properties, body)
             values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             on conflict (message_id, body_hash) do update
@@ -34,7 +34,7 @@ final class DeadLetterRows {
     private static final String SELECT = """
             select id, message_id, type, reason, handler, attempts, first_failed_at, last_failed_at, status, version, properties,
                    substring(body, 1, %s) as shown, octet_length(body) as size
-            from dead_letters where\s""";
+            from /*warren.*/dead_letters where\s""";
 
     /** Their properties may have 128 KiB each. */
     private static final int ROWS_AT_ONCE = 16;
@@ -42,14 +42,14 @@ final class DeadLetterRows {
     /** Ids that are no UUID never get there. */
     private static final String IS_IN_INBOX = """
             exists (
-                select from inbox where inbox.message_id = case
+                select from /*warren.*/inbox where inbox.message_id = case
                     when starts_with(handler, ?) then %s
                     when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                     then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
 
     /** What was sent back and is in the inbox was handled. */
     private static final String SETTLE =
-            "update dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and " + IS_IN_INBOX;
+            "update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and " + IS_IN_INBOX;
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
@@ -117,18 +117,18 @@ final class DeadLetterRows {
     }
 
     List<UUID> ids(Connection connection, Filter filter) throws SQLException {
-        String select = "select id from dead_letters where " + MATCHING + " order by id";
+        String select = "select id from /*warren.*/dead_letters where " + MATCHING + " order by id";
         return Sql.select(
                 connection, select, row -> row.id("id"), matching(filter).toArray());
     }
 
     long count(Connection connection, Status status) throws SQLException {
-        String count = "select count(*) from dead_letters where status = ?";
+        String count = "select count(*) from /*warren.*/dead_letters where status = ?";
         return Sql.select(connection, count, row -> row.number("count"), status).getFirst();
     }
 
     void set(Connection transaction, UUID id, Status status) throws SQLException {
-        Sql.update(transaction, "update dead_letters set status = ?, version = version + 1 where id = ?", status, id);
+        Sql.update(transaction, "update /*warren.*/dead_letters set status = ?, version = version + 1 where id = ?", status, id);
     }
 
     /** @return false if another row is the same message */
@@ -139,10 +139,10 @@ final class DeadLetterRows {
         int replaced = Sql.update(
                 transaction,
                 """
-                update dead_letters
+                update /*warren.*/dead_letters
                 set message_id = ?, type = ?, properties = ?, body = ?, body_hash = ?, version = version + 1
                 where id = ? and not exists (
-                    select from dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
+                    select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
                 messageId,
                 edit.type().orElse(letter.type()),
                 WireProperties.write(edit.of(letter.properties())),

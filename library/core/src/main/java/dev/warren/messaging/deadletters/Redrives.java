@@ -38,19 +38,19 @@ final class Redrives implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
     private static final String GIVE_UP = """
-            update redrives set status = 'STOPPED', outcome = 'its process ended' where status = 'RUNNING' and updated_at < ?""";
+            update /*warren.*/redrives set status = 'STOPPED', outcome = 'its process ended' where status = 'RUNNING' and updated_at < ?""";
 
     /** Unless another is running. */
     private static final String INSERT = """
-            insert into redrives (id, by_whom, matching, sent, handled, status, started_at, updated_at)
+            insert into /*warren.*/redrives (id, by_whom, matching, sent, handled, status, started_at, updated_at)
             values (?, ?, ?, 0, 0, 'RUNNING', ?, ?) on conflict do nothing""";
 
     private static final String UPDATE =
-            "update redrives set sent = ?, handled = ?, status = ?, outcome = ?, updated_at = ? where id = ?";
+            "update /*warren.*/redrives set sent = ?, handled = ?, status = ?, outcome = ?, updated_at = ? where id = ?";
 
     private static final String SELECT = """
             select id, by_whom, matching, sent, handled, status, outcome, started_at, updated_at
-            from redrives where id = ?""";
+            from /*warren.*/redrives where id = ?""";
 
     private final DeadLetters letters;
     private final DataSource database;

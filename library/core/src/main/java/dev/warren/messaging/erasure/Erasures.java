@@ -33,33 +33,33 @@ public record Erasures(Privacy privacy) {
 
     /** Kept for good: a message that comes back months later must find it. */
     private static final String REMEMBER = """
-            insert into erased_subjects (subject, erased_at) select *, ? from unnest(?::uuid[]) as ids order by 1
+            insert into /*warren.*/erased_subjects (subject, erased_at) select *, ? from unnest(?::uuid[]) as ids order by 1
             on conflict do nothing""";
 
     /** What people have noted about a letter may be personal as well. */
     private static final String FORGET = """
             with forgotten as (
-                delete from dead_letters using unnest(?::uuid[]) as erased (subject)
+                delete from /*warren.*/dead_letters using unnest(?::uuid[]) as erased (subject)
                 where coalesce(type, '') <> all(?::text[])
                 and (position(convert_to(subject::text, 'UTF8') in body) > 0
                      or position(convert_to(subject::text, 'UTF8') in properties) > 0)
                 returning id, message_id),
             silenced as (
-                update dead_letter_audit set note = null
+                update /*warren.*/dead_letter_audit set note = null
                 where note is not null and dead_letter_id in (select id from forgotten))
-            insert into dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
+            insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             select id, message_id, 'ERASED', ?, ? from forgotten""";
 
     /** An active saga must still finish or compensate, so it is only marked, and expires when it ends. */
     private static final String EXPIRE_SAGAS = """
             with expired as (
-                update warren_sagas set erased = true, expires_at = case when step is null then ?::timestamptz end
+                update /*warren.*/warren_sagas set erased = true, expires_at = case when step is null then ?::timestamptz end
                 where subject = any(?) or key = any(?::uuid[]::text[]) returning saga, key)
-            update warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
+            update /*warren.*/warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
 
     private static final String NOT_KEPT = """
-            insert into dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
-            select ?, ?, 'ERASED', ?, ? where exists (select from erased_subjects where subject = any(?))""";
+            insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
+            select ?, ?, 'ERASED', ?, ? where exists (select from /*warren.*/erased_subjects where subject = any(?))""";
 
     /** From now on nothing that may hold personal data of the subjects is kept. */
     public void erase(Connection transaction, Collection<UUID> subjects, Instant now) throws SQLException {
@@ -79,8 +79,8 @@ public record Erasures(Privacy privacy) {
      */
     public void holdOff(Connection transaction) throws SQLException {
         if (privacy.erasedBy().isPresent()) {
-            try (var lock = transaction.createStatement()) {
-                lock.execute("lock table erased_subjects in share mode");
+            try (var lock = transaction.prepareStatement("lock table /*warren.*/erased_subjects in share mode")) {
+lock.execute();
             }
         }
     }

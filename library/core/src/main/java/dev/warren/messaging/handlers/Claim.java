@@ -38,10 +38,10 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
     private static final String RETURNING = """
              on conflict do nothing
             returning message_id, xmin::text as transaction, set_config('application_name', ?, true)""";
-    private static final String ONE = "insert into inbox (handled_at, message_id) values (?, ?)" + RETURNING;
+    private static final String ONE = "insert into /*warren.*/inbox (handled_at, message_id) values (?, ?)" + RETURNING;
     /** Sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */
     private static final String MANY =
-            "insert into inbox (handled_at, message_id) select ?, id from unnest(?::uuid[]) as id order by id"
+            "insert into /*warren.*/inbox (handled_at, message_id) select ?, id from unnest(?::uuid[]) as id order by id"
                     + RETURNING;
 
     static Claim insert(Connection transaction, List<Task> tasks, Instant now) throws SQLException {
@@ -104,7 +104,7 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
 
     /** Deletes the rows if a handler committed them and then failed; its retry would be skipped as a duplicate. */
     int revoke(Connection transaction) throws SQLException {
-        String delete = "delete from inbox where message_id = any(?) and xmin::text = ?";
+        String delete = "delete from /*warren.*/inbox where message_id = any(?) and xmin::text = ?";
         return Sql.update(transaction, delete, Sql.ids(ids), transactionId);
     }
 }

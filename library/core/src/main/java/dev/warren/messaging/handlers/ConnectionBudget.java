@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.schema.Schema;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class ConnectionBudget {
 
     /** @param configured 0 to derive the size from the pool */
     static ConnectionBudget of(DataSource database, int configured) {
-        int pool = poolSize(database);
+        int pool = poolSize(Schema.unwrap(database));
         return new ConnectionBudget(configured > 0 ? configured : Math.max(1, pool - Math.max(2, pool / 5)));
     }
 

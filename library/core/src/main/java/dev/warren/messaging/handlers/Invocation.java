@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessageMetadata;
@@ -22,7 +23,7 @@ public final class Invocation {
     /** @param published collects what the handler stores in the outbox; thread-safe */
     Invocation(Task task, @Nullable Connection transaction, List<Message> published) {
         this.task = task;
-        this.transaction = transaction;
+        this.transaction = transaction == null ? null : Schema.unwrap(transaction);
         this.published = published;
     }
 

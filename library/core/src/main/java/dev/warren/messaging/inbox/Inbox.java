@@ -22,13 +22,13 @@ public class Inbox {
 
     /** The ids go in sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */
     private static final String INSERT = """
-            insert into inbox (message_id, handled_at)
+            insert into /*warren.*/inbox (message_id, handled_at)
             select id, ? from unnest(?::uuid[]) as id order by id
             on conflict do nothing
             returning message_id""";
 
     private static final String INSERT_ONE =
-            "insert into inbox (handled_at, message_id) values (?, ?) on conflict do nothing returning message_id";
+            "insert into /*warren.*/inbox (handled_at, message_id) values (?, ?) on conflict do nothing returning message_id";
 
     /** Records ids as handled and returns those that were not there before. */
     public Set<UUID> insert(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
@@ -51,14 +51,14 @@ public class Inbox {
 
     /** Returns whether the transaction sees all of these ids as handled. */
     public boolean containsAll(Connection transaction, Collection<UUID> ids) throws SQLException {
-        String sql = "select message_id from inbox where message_id = any(?)";
+        String sql = "select message_id from /*warren.*/inbox where message_id = any(?)";
         return new HashSet<>(Sql.select(transaction, sql, row -> row.id("message_id"), Sql.ids(ids))).containsAll(ids);
     }
 
     /** Forgets ids whose messages were not handled after all, so that they are when they come again. */
     public void remove(Connection transaction, Collection<UUID> ids) throws SQLException {
         if (!ids.isEmpty()) {
-            Sql.defer(transaction, "delete from inbox where message_id = any(?)", Sql.ids(ids));
+            Sql.defer(transaction, "delete from /*warren.*/inbox where message_id = any(?)", Sql.ids(ids));
         }
     }
 }

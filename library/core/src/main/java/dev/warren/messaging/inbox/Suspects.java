@@ -26,7 +26,7 @@ public class Suspects {
     private static final int MOST_ATTEMPTS = 3;
 
     private static final String RECORD = """
-            insert into suspects (message_id, attempts, last_at) values (?, 1, ?)
+            insert into /*warren.*/suspects (message_id, attempts, last_at) values (?, 1, ?)
             on conflict (message_id) do update set attempts = suspects.attempts + 1, last_at = excluded.last_at
             returning attempts""";
 
@@ -45,6 +45,6 @@ public class Suspects {
 
     /** It was handled or parked, and nobody died of it. */
     public void clear(Connection connection, UUID message) throws SQLException {
-        Sql.update(connection, "delete from suspects where message_id = ?", message);
+        Sql.update(connection, "delete from /*warren.*/suspects where message_id = ?", message);
     }
 }

@@ -22,13 +22,14 @@ record ApplicationRole(
                        has_table_privilege(oid, 'select') and has_table_privilege(oid, 'insert')
                        and has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))) as withheld
             from pg_class
-            where relnamespace = current_schema()::regnamespace and relkind in ('r', 'p')
-              and relowner = (select relowner from pg_class where oid = to_regclass('inbox'))
+            where relkind in ('r', 'p') and relnamespace in (
+                current_schema()::regnamespace, (select relnamespace from pg_class where oid = to_regclass(/*warren.*/'inbox')))
+              and relowner = (select relowner from pg_class where oid = to_regclass(/*warren.*/'inbox'))
               and relname not like '%\\_schema\\_history'""";
 
     static ApplicationRole of(Connection connection) throws SQLException {
-        try (var statement = connection.createStatement();
-                var row = statement.executeQuery(SQL)) {
+        try (var statement = connection.prepareStatement(SQL);
+                var row = statement.executeQuery()) {
             row.next();
             return new ApplicationRole(row.getString("name"), row.getBoolean("may_define"), row.getString("withheld"));
         }

@@ -1,5 +1,7 @@
 package dev.warren.messaging.migrations;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
@@ -51,6 +53,7 @@ public final class BackgroundIndex implements AutoCloseable {
     }
 
     private final String name;
+    private final String qualifiedName;
     private final String create;
     private final DataSource database;
     private final MigrationsConfiguration settings;
@@ -65,7 +68,9 @@ public final class BackgroundIndex implements AutoCloseable {
         this.name = name;
         this.database = database;
         this.settings = settings;
-        create = "create index concurrently if not exists %s %s".formatted(name, definition.replaceAll("\\n *", " "));
+        var schema = Schema.of(database);
+        qualifiedName = schema.resolve(Schema.MARKER + name);
+        create = schema.resolve("create index concurrently if not exists %s %s".formatted(name, definition.replaceAll("\\n *", " ")));
     }
 
     /** Returns at once. The table must exist. */
@@ -117,7 +122,7 @@ public final class BackgroundIndex implements AutoCloseable {
             // Connecting takes long enough for another instance to have begun.
             State state = state(connection);
             if (state == State.ABANDONED && !stopping.isDone()) {
-                statement.execute("drop index concurrently if exists " + name);
+                statement.execute("drop index concurrently if exists " + qualifiedName);
                 state = State.MISSING;
             }
             if (state == State.MISSING && !stopping.isDone()) {
@@ -130,13 +135,13 @@ public final class BackgroundIndex implements AutoCloseable {
     }
 
     private State state() throws SQLException {
-        try (var connection = database.getConnection()) {
-            return state(connection);
+        try (var borrowed = BorrowedConnection.forReading(database)) {
+            return state(borrowed.connection());
         }
     }
 
     private State state(Connection connection) throws SQLException {
-        return Sql.select(connection, STATE, row -> row.constant(State.class, "state"), name).stream()
+        return Sql.select(connection, STATE, row -> row.constant(State.class, "state"), qualifiedName).stream()
                 .findFirst()
                 .orElse(State.MISSING);
     }

@@ -1,5 +1,12 @@
 package dev.warren.messaging.migrations;
 
+import dev.warren.messaging.database.Sql;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.callback.Callback;
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -65,7 +72,7 @@ public final class Migrations {
      * @throws RuntimeException Flyway's own and the pool's, when the database cannot be reached or a migration fails
      */
     public void run() throws SQLException {
-        requirePostgres();
+        checkDatabase();
         var ownPool = PatientConnections.ownPool(database, settings);
         if (ownPool.isPresent()) {
             migrateWithProgress(ownPool.get());
@@ -73,17 +80,19 @@ public final class Migrations {
             // Reporting the progress would take a third connection from the application's pool.
             migrateInTurn(Sessions.of(PatientConnections.borrowed(database, settings)));
         }
-        try (var connection = database.getConnection()) {
-            ApplicationRole.of(connection).check(settings.byOwnerOnly());
+        try (var borrowed = BorrowedConnection.forReading(database)) {
+            ApplicationRole.of(borrowed.connection()).check(settings.byOwnerOnly());
         }
     }
 
-    private void requirePostgres() throws SQLException {
-        try (var connection = database.getConnection()) {
+    private void checkDatabase() throws SQLException {
+        try (var borrowed = BorrowedConnection.forReading(database)) {
+            var connection = borrowed.connection();
             String product = connection.getMetaData().getDatabaseProductName();
             if (!"PostgreSQL".equals(product)) {
                 throw new UnsupportedDatabaseException(product);
             }
+            SchemaCheck.warnOfOtherTables(connection, Schema.of(database));
         }
     }
 
@@ -113,8 +122,10 @@ public final class Migrations {
 
     private void migrate(DataSource as, Series scripts) {
         var locks = new ShortLocks();
+        String schema = scripts.equals(OF_THE_RUNTIME) ? Schema.of(database).name() : null;
         try {
             Flyway.configure()
+                    .defaultSchema(schema)
                     .dataSource(as)
                     .locations(scripts.location())
                     .table(scripts.history())
@@ -126,7 +137,7 @@ public final class Migrations {
                     // the first has ended.
                     .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                     .lockRetryCount(-1)
-                    .callbacks(locks.callback(), TakingUpAgain.callback())
+                    .callbacks(locks.callback(), TakingUpAgain.callback(), inSchema(schema))
                     .load()
                     .migrate();
         } catch (RuntimeException e) {
@@ -135,6 +146,17 @@ public final class Migrations {
                     .or(() -> refusal(e, INSUFFICIENT_PRIVILEGE).map(this::notTheOwner))
                     .orElse(e);
         }
+    }
+
+    /** Behind a pooler, Flyway cannot set the search path for the session. */
+    private static Callback inSchema(@Nullable String schema) {
+        return Callbacks.on(schema == null ? Set.of() : Set.of(Event.BEFORE_EACH_MIGRATE), (event, context) -> {
+            try {
+                Sql.select(context.getConnection(), "select set_config('search_path', quote_ident(?), true)", row -> true, schema);
+            } catch (SQLException e) {
+                throw new IllegalStateException("Could not set search_path for the migration", e);
+            }
+        });
     }
 
     private RuntimeException notTheOwner(SQLException refusal) {

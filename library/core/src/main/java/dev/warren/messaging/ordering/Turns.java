@@ -49,29 +49,29 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     private static final String STANDING = """
             with letters as (
-                select status from dead_letters
+                select status from /*warren.*/dead_letters
                 where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? end)
             select case
-                when exists (select from inbox where message_id = named) then 'DONE'
-                when exists (select from held_events where message_id = named::text)
+                when exists (select from /*warren.*/inbox where message_id = named) then 'DONE'
+                when exists (select from /*warren.*/held_events where message_id = named::text)
                   or exists (select from letters where status in ('PARKED', 'REDRIVEN')) then 'STUCK'
                 when exists (select from letters) then 'DONE'
                 else 'UNSEEN' end as standing
             from (values (?::uuid)) as event (named)""";
 
     private static final String HOLD = """
-            insert into held_events values (?, ?, ?, ?, ?) on conflict (message_id) do update set waits_for = excluded.waits_for""";
+            insert into /*warren.*/held_events values (?, ?, ?, ?, ?) on conflict (message_id) do update set waits_for = excluded.waits_for""";
 
     /** With a stretch of those behind them: one way over the broker for each would never catch up with a busy subject. */
     private static final String RELEASE = """
             with recursive line as (
-                select message_id, 1 as place, octet_length(body) as bytes from held_events where waits_for = any(?)
+                select message_id, 1 as place, octet_length(body) as bytes from /*warren.*/held_events where waits_for = any(?)
                 union all
                 select behind.message_id, place + 1, bytes + octet_length(body)
-                from line join held_events as behind on behind.waits_for = line.message_id
+                from line join /*warren.*/held_events as behind on behind.waits_for = line.message_id
                 where place < 100 and bytes + octet_length(body) < 32768),
             released as (
-                delete from held_events using line where held_events.message_id = line.message_id returning place, properties, body)
+                delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, properties, body)
             select properties, body from released order by place""";
 
     private enum Standing {
@@ -220,7 +220,7 @@ public record Turns(Participant participant, @Nullable String handler) {
     public static Map<String, Instant> types(Connection connection) throws SQLException {
         return Sql.select(
                         connection,
-                        "select * from ordered_types",
+                        "select * from /*warren.*/ordered_types",
                         row -> Map.entry(row.text("type"), row.time("since")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -29,12 +29,12 @@ public class Outbox {
 
     /** An event that is said again while it still waits is the same row. */
     private static final String INSERT = """
-            insert into outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
+            insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
             select *, ?, ? from unnest(?::uuid[], ?::text[], ?::text[], ?::bytea[], ?::bytea[])
             on conflict (id) do nothing""";
 
     private static final String INSERT_NEW =
-            "insert into outbox (id, exchange, routing_key, properties, body, said_at, claimed_at) values (?, ?, ?, ?, ?, ?, ?)";
+            "insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at) values (?, ?, ?, ?, ?, ?, ?)";
 
     /** For one alone, which is cheaper so, and for large ones: an array would hold all of them in memory once more. */
     private static final String INSERT_ONE = INSERT_NEW + " on conflict (id) do nothing";
@@ -45,12 +45,12 @@ public class Outbox {
      */
     private static final String CLAIM =
             """
-            update outbox set claimed_at = ?
+            update /*warren.*/outbox set claimed_at = ?
             where id = any (array(
                 select id from (
                     select id, size, sum(size) filter (where size > %1$s) over (order by claimed_at, id) as large
                     from (select id, claimed_at, least(octet_length(body), %2$s) + octet_length(properties) as size
-                          from outbox where claimed_at < ? order by claimed_at limit ? for update skip locked) as waiting
+                          from /*warren.*/outbox where claimed_at < ? order by claimed_at limit ? for update skip locked) as waiting
                 ) as sized where size <= %1$s or large <= ?))
             returning id, exchange, routing_key, properties,
                 case when octet_length(body) > %2$s then substring(body, 1, %3$s) else body end as kept,
@@ -59,7 +59,7 @@ public class Outbox {
     /** Ordered, so that the index leads to the few rows that there are, past all the space that is left by those that were. */
     private static final String BACKLOG = """
             select count(*) as messages, min(said_at) as oldest
-            from (select said_at from outbox where claimed_at <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+            from (select said_at from /*warren.*/outbox where claimed_at <= statement_timestamp() order by claimed_at limit ?) as waiting""";
 
     /** Stores messages; whoever stores them relays them, unless it is gone before their claim runs out. */
     public void insert(Connection transaction, List<Message> messages, Instant now) throws SQLException {
@@ -109,7 +109,7 @@ public class Outbox {
 
     /** Takes one back that is not due yet; whether there was one. */
     public boolean cancel(Connection transaction, UUID id, Instant now) throws SQLException {
-        return Sql.update(transaction, "delete from outbox where id = ? and said_at > ?", id, now) == 1;
+        return Sql.update(transaction, "delete from /*warren.*/outbox where id = ? and said_at > ?", id, now) == 1;
     }
 
     private static void insert(Connection transaction, String sql, Message message, Instant now) throws SQLException {
@@ -135,7 +135,7 @@ public class Outbox {
 
     public void delete(Connection transaction, Collection<UUID> confirmed) throws SQLException {
         if (!confirmed.isEmpty()) {
-            Sql.defer(transaction, "delete from outbox where id = any(?)", Sql.ids(confirmed));
+            Sql.defer(transaction, "delete from /*warren.*/outbox where id = any(?)", Sql.ids(confirmed));
         }
     }
 

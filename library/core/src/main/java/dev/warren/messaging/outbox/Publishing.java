@@ -18,12 +18,12 @@ public class Publishing {
 
     /** Until when it went well; locks the row. */
     public Instant lastAt(Connection transaction) throws SQLException {
-        return Sql.select(transaction, "select last_at from publishing for update", row -> row.time("last_at"))
+        return Sql.select(transaction, "select last_at from /*warren.*/publishing for update", row -> row.time("last_at"))
                 .getFirst();
     }
 
     /** It goes well now. */
     public void at(Connection transaction, Instant now) throws SQLException {
-        Sql.defer(transaction, "update publishing set last_at = ?", now);
+        Sql.defer(transaction, "update /*warren.*/publishing set last_at = ?", now);
     }
 }

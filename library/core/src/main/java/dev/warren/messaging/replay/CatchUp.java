@@ -114,7 +114,7 @@ public final class CatchUp {
 
     /** One row, once and for all instances of the service. */
     private boolean isRecorded() throws SQLException {
-        return !Sql.select(surroundings.database(), "select from caught_up", row -> true)
+        return !Sql.select(surroundings.database(), "select from /*warren.*/caught_up", row -> true)
                 .isEmpty();
     }
 
@@ -123,7 +123,7 @@ public final class CatchUp {
                 surroundings.database(),
                 transaction -> Sql.update(
                         transaction,
-                        "insert into caught_up (at) values (?) on conflict do nothing",
+                        "insert into /*warren.*/caught_up (at) values (?) on conflict do nothing",
                         surroundings.clock().instant()));
     }
 

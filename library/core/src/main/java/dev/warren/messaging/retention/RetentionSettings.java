@@ -62,13 +62,13 @@ public record RetentionSettings(
     /** What the runtime itself keeps for a while only. */
     public List<AgedRows> tables() {
         return List.of(
-                AgedRows.deleted("inbox", "handled_at", inbox),
-                AgedRows.deleted("suspects", "last_at", suspects),
-                AgedRows.deleted("dead_letters", "last_failed_at", "status in ('HANDLED', 'DISCARDED')", deadLetters),
-                AgedRows.deleted("dead_letter_audit", "at", audit),
-                AgedRows.deleted("redrives", "updated_at", "status <> 'RUNNING'", audit),
-                AgedRows.deleted("warren_sagas", "expires_at", Duration.ZERO),
-                AgedRows.deleted("warren_saga_audit", "at", audit),
-                AgedRows.deleted("warren_console_audit", "at", audit));
+                AgedRows.deleted("/*warren.*/inbox", "handled_at", inbox),
+                AgedRows.deleted("/*warren.*/suspects", "last_at", suspects),
+                AgedRows.deleted("/*warren.*/dead_letters", "last_failed_at", "status in ('HANDLED', 'DISCARDED')", deadLetters),
+                AgedRows.deleted("/*warren.*/dead_letter_audit", "at", audit),
+                AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
+                AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),
+                AgedRows.deleted("/*warren.*/warren_saga_audit", "at", audit),
+                AgedRows.deleted("/*warren.*/warren_console_audit", "at", audit));
     }
 }

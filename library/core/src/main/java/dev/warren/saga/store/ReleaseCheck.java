@@ -29,13 +29,13 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
     private static final int MOST_PROBLEMS = 20;
 
     private static final String ACTIVE =
-            "select %s from warren_sagas where step is not null and saga <> all(?)".formatted(SagaTable.COLUMNS);
+            "select %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)".formatted(SagaTable.COLUMNS);
 
     private static final String WAKE = """
-            update warren_sagas set deadline = least(deadline, ?)
+            update /*warren.*/warren_sagas set deadline = least(deadline, ?)
             where step is not null and saga = ? and status = ? and step = ?""";
 
-    private static final String RENAME = "update warren_sagas set step = ? where saga = ? and status = ? and step = ?";
+    private static final String RENAME = "update /*warren.*/warren_sagas set step = ? where saga = ? and status = ? and step = ?";
 
     private record Group(String saga, String status, String step) {}
 
@@ -68,7 +68,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
 
     /** @param steps collects the steps that this release derives from the states in each group; empty text for none */
     private List<String> problems(Connection transaction, Map<Group, Set<String>> steps) throws SQLException {
-        String exists = "select to_regclass('warren_sagas') is not null as exists";
+        String exists = "select to_regclass(/*warren.*/'warren_sagas') is not null as exists";
         if (!Sql.select(transaction, exists, row -> row.flag("exists")).getFirst()) {
             return List.of();
         }

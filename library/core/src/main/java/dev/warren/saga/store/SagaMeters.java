@@ -23,7 +23,7 @@ final class SagaMeters {
     private static final Duration PARKED_INTERVAL = Duration.ofSeconds(5);
 
     private static final String PARKED = """
-            select name, (select count(*) from warren_sagas
+            select name, (select count(*) from /*warren.*/warren_sagas
                           where saga = name and status = 'PARKED' and step is not null) as parked
             from unnest(?::text[]) as name""";
 

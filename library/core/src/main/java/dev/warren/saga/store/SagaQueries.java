@@ -30,29 +30,29 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
     /** Skips through the index from group to group, so that the size of a group does not matter. */
     private static final String GROUPS = """
             with recursive groups as (
-                (select saga, status, step, since from warren_sagas where step is not null
+                (select saga, status, step, since from /*warren.*/warren_sagas where step is not null
                  order by saga, status, step, since limit 1)
                 union all
                 select next.* from groups, lateral (
-                    select saga, status, step, since from warren_sagas
+                    select saga, status, step, since from /*warren.*/warren_sagas
                     where step is not null and (saga, status, step) > (groups.saga, groups.status, groups.step)
                     order by saga, status, step, since limit 1) as next)
             select groups.*, counted.* from groups, lateral (
                 select count(*) as instances, min(deadline) as deadline from (
-                    select deadline from warren_sagas
+                    select deadline from /*warren.*/warren_sagas
                     where saga = groups.saga and status = groups.status and step = groups.step
                     order by since limit %s) as oldest) as counted
             where groups.saga = any(?)""".formatted(WaitingSagas.MOST_COUNTED);
 
     private static final String MEMBERS = """
-            select %s from warren_sagas where saga = ? and status = ? and step = ? and (since, key) > (?, ?)
+            select %s from /*warren.*/warren_sagas where saga = ? and status = ? and step = ? and (since, key) > (?, ?)
             order by since, key limit ?""";
 
     private static final String FIND =
-            "select %s, history from warren_sagas where saga = ? and key = ?".formatted(SagaTable.COLUMNS);
+            "select %s, history from /*warren.*/warren_sagas where saga = ? and key = ?".formatted(SagaTable.COLUMNS);
 
     private static final String AUDIT_LOG =
-            "select at, action, step, actor, note from warren_saga_audit where saga = ? and key = ? order by id";
+            "select at, action, step, actor, note from /*warren.*/warren_saga_audit where saga = ? and key = ? order by id";
 
     public List<WaitingSagas> waiting() throws SQLException {
         return Sql.select(

@@ -33,13 +33,13 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
      */
     private static final String BY_KEYS = """
             select found.* from unnest(?::text[], ?::text[]) as wanted (saga, key), lateral (
-                select %s from warren_sagas where saga = wanted.saga and key = wanted.key %s) as found""";
+                select %s from /*warren.*/warren_sagas where saga = wanted.saga and key = wanted.key %s) as found""";
 
     private static final String LOAD = BY_KEYS.formatted(COLUMNS, "for update");
     private static final String TRACES = BY_KEYS.formatted("saga, key, trace", "limit 1");
 
     private static final String INSERT = """
-            insert into warren_sagas (
+            insert into /*warren.*/warren_sagas (
                 saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)
             select saga, key, status, step, %1$s * since, %1$s * deadline, %1$s * expires_at,
                 subject::uuid, data::json, progress::json, trace, history
@@ -61,7 +61,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     /** One index range per saga, because the expired deadlines of a removed saga stay in the index. */
     private static final String DUE = """
             select saga, key from unnest(?::text[]) as name, lateral (
-                select saga, key, deadline from warren_sagas
+                select saga, key, deadline from /*warren.*/warren_sagas
                 where saga = name and deadline <= ? order by deadline limit ?) as due
             order by deadline limit ?""";
 
@@ -228,7 +228,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     public void postpone(Connection transaction, Duration by) throws SQLException {
         Sql.update(
                 transaction,
-                "update warren_sagas set deadline = deadline + ? * interval '1 millisecond' where deadline is not null",
+                "update /*warren.*/warren_sagas set deadline = deadline + ? * interval '1 millisecond' where deadline is not null",
                 by.toMillis());
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outgoing) {
 
     private static final String HAS_STARTED =
-            "select from warren_sagas where saga = ? and key = ? and status <> 'NOT_STARTED'";
+            "select from /*warren.*/warren_sagas where saga = ? and key = ? and status <> 'NOT_STARTED'";
 
     /** Takes what a change leaves to the engine. */
     public interface Outgoing {

@@ -1,0 +1,86 @@
+package dev.warren.internal.schema;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.database.Forwarding;
+import dev.warren.messaging.database.JdbcTransactions;
+import dev.warren.messaging.database.Transactions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database schema of Warren's tables. Warren's statements have an SQL comment, {@link #MARKER}, before each of those
+ * tables. By default they are sent unchanged and use the search path. A connection {@linkplain #on(Connection) with a
+ * schema} replaces the comment, so it leaves the application's statements and its session as they are.
+ *
+ * @param name null for the search path
+ */
+@API(status = INTERNAL)
+public record Schema(@Nullable String name) {
+    public static final String MARKER = "/*warren.*/";
+
+    private interface Wrapper {
+        Object wrapped();
+
+        Schema warrenSchema();
+    }
+
+    private interface WrappedConnection extends Connection, Wrapper {}
+
+    private interface WrappedDataSource extends DataSource, Wrapper {}
+
+    /** Returns the schema that a data source was {@linkplain #on(DataSource) given}. */
+    public static Schema of(DataSource database) {
+        return database instanceof Wrapper it ? it.warrenSchema() : new Schema(null);
+    }
+
+    /** Returns the application's own object, which frameworks recognize by its identity or class. */
+    @SuppressWarnings("unchecked") // a wrapper has the type of what it wraps
+    public static <T> T unwrap(T connectionOrDataSource) {
+        return connectionOrDataSource instanceof Wrapper it ? (T) it.wrapped() : connectionOrDataSource;
+    }
+
+    /** Qualifies the marked tables. A marker before a string literal qualifies the name in it, for {@code to_regclass}. */
+    public String resolve(String sql) {
+        if (name == null) {
+            return sql.replace(MARKER, "");
+        }
+        String qualifier = '"' + name + "\".";
+        return sql.replace(MARKER + "'", "'" + qualifier).replace(MARKER, qualifier);
+    }
+
+    public Connection on(Connection connection) {
+        return name == null || connection instanceof Wrapper
+                ? connection
+                : Forwarding.to(connection, WrappedConnection.class, this::intercept);
+    }
+
+    public DataSource on(DataSource database) {
+        return name == null ? database : Forwarding.to(database, WrappedDataSource.class, this::intercept);
+    }
+
+    public Transactions on(Transactions transactions) {
+        if (name == null) {
+            return transactions;
+        }
+        return transactions instanceof JdbcTransactions plain
+                ? Transactions.of(on(plain.database()))
+                : work -> transactions.run(transaction -> work.in(on(transaction)));
+    }
+
+    private @Nullable Object intercept(Forwarding.Call call) throws SQLException {
+        return switch (call.name()) {
+            case "wrapped" -> call.target();
+            case "warrenSchema" -> this;
+            case "getConnection" -> call.proceed() instanceof Connection connection ? on(connection) : null;
+            case "prepareStatement" -> {
+                call.arguments()[0] = resolve((String) call.arguments()[0]);
+                yield call.proceed();
+            }
+            default -> call.proceed();
+        };
+    }
+}

@@ -1,0 +1,33 @@
+package dev.warren.messaging.migrations;
+
+import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Notices a changed {@code messaging.schema}, after which unsent events and waiting sagas would stay behind. */
+final class SchemaCheck {
+    private static final Logger log = LoggerFactory.getLogger(Migrations.class);
+
+    private static final String ELSEWHERE = """
+            select nspname from pg_class join pg_namespace on pg_namespace.oid = relnamespace
+            where relname = 'messaging_schema_history' and to_regclass(/*warren.*/'messaging_schema_history') is null
+            order by nspname""";
+
+    private SchemaCheck() {}
+
+    /** Only warns, because the other tables may belong to another service. */
+    static void warnOfOtherTables(Connection connection, Schema schema) throws SQLException {
+        List<String> others = Sql.select(connection, schema.resolve(ELSEWHERE), row -> row.text("nspname"));
+        if (!others.isEmpty()) {
+            log.warn(
+                    "Warren creates new, empty tables in {}, but the database already has Warren's tables in {}. If those"
+                            + " belong to this service, stop it and move them, or correct messaging.schema",
+                    schema.name() == null ? "the default schema" : "the schema " + schema.name(),
+                    others);
+        }
+    }
+}
