@@ -879,6 +879,8 @@
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
                                     <exclude>dev.warren.internal</exclude>
+                                    <!-- Members of a package-private interface: public in the class file, but unreachable from outside. -->
+                                    <exclude>dev.warren.messaging.batch.Arrival$*</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

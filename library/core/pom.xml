@@ -139,6 +139,26 @@
         </dependency>
     </dependencies>
 
+    <build>
+        <plugins>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- The second folder has the released types whose job is gone. -->
+                        <id>default-compile</id>
+                        <configuration>
+                            <compileSourceRoots>
+                                <root>${project.build.sourceDirectory}</root>
+                                <root>${project.basedir}/src/main/deprecated</root>
+                            </compileSourceRoots>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+
     <profiles>
         <profile>
             <!-- The full test run repeats the tests of frames and TLS with the oldest supported client, which is Spring Boot 3.5's. -->

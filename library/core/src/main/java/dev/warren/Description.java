@@ -1,5 +1,6 @@
 package dev.warren;
 
+
 import dev.warren.internal.schema.Schema;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -137,7 +138,11 @@ final class Description {
     }
 
     private List<HandlerDefinition> declaredHandlers() {
-        return handlers(new Schema(null), Description::notStarted, saga -> Description::notStarted);
+        return handlers(new Schema(null), Description::notStarted);
+    }
+
+    private static void decidedInBatches(Invocation invocation) {
+        throw new IllegalStateException("Internal error: the event of a saga was passed to a handler");
     }
 
     private static Warren.Transaction notStarted(Invocation invocation) {
@@ -147,12 +152,10 @@ final class Description {
     /**
      * Returns the application's handlers, and those through which the sagas consume.
      *
-     * @param sagaBodies by handler name; they run only when a redrive is forecast
      * @throws IllegalArgumentException if two handlers have the same name but differ in how they run
      */
     List<HandlerDefinition> handlers(
-            Schema schema, Function<Invocation, Warren.Transaction> transactions,
-            Function<String, HandlerDefinition.Body> sagaBodies) {
+            Schema schema, Function<Invocation, Warren.Transaction> transactions) {
         var ofApplication = handlers.stream()
                 .flatMap(handler -> consumed.stream()
                         .filter(event -> upcast(event).equals(handler.event()))
@@ -171,7 +174,7 @@ final class Description {
                                 new HandlerDefinition.Execution(true, 0, 1, Duration.ZERO),
                                 Retries.DEFAULT,
                                 null,
-                                sagaBodies.apply(saga.getKey()))));
+                                Description::decidedInBatches)));
         var definitions = Stream.concat(ofApplication, ofSagas).toList();
         var byName = new HashMap<String, HandlerDefinition>();
         for (var handler : definitions) {

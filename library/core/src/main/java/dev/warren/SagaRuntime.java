@@ -1,5 +1,6 @@
 package dev.warren;
 
+
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
@@ -47,27 +48,19 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
     }
 
-    /** Starts the engine with the sagas as its decider. Without sagas, it never polls their table. */
-    Commands<?, ?> serve(Handlers.Application handlers) {
-        Participant participant = service.participant();
+    /** Starts the engine, with the sagas as its decider if there are any. */
+    Messaging serve(Handlers.Application handlers) {
         if (service.sagas.isEmpty()) {
-            var none = new NoDecider();
-            return messaging.start(
-                    new Service<>(participant, service.contract(), none, none, Optional.empty()), handlers);
+            messaging.start(service.participant(), service.contract(), handlers);
+        } else {
+            messaging.start(new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)), handlers);
         }
-        return messaging.start(
-                new Service<>(participant, service.contract(), engine, table, Optional.of(engine)), handlers);
+        return messaging;
     }
 
     List<String> checkRelease(Connection transaction) throws SQLException {
         return new ReleaseCheck(engine.programs(), service.sagas.removed)
                 .beforeStart(transaction, engine.clock().instant());
-    }
-
-    /** Returns what handles a saga's event outside a batch, which the forecast of a redrive needs. */
-    HandlerDefinition.Body body(String handler) {
-        return call -> transactions.apply(
-                Objects.requireNonNull(call.transaction()), engine.command(handler, call.event(), call.sequence()));
     }
 
     @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider

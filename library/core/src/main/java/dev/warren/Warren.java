@@ -1,5 +1,6 @@
 package dev.warren;
 
+
 import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
@@ -91,12 +92,12 @@ public final class Warren implements AutoCloseable {
                 configuration.outbox().claimAge(),
                 relay);
         sagas = new SagaRuntime(service, messaging, publisher);
-        definitions = service.handlers(Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations), sagas::body);
+        definitions = service.handlers(Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
         repeats = new Repeats(
                 service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
     }
 
-    Commands<?, ?> serveHandlers() {
+    Messaging serveHandlers() {
         return sagas.serve(new Handlers.Application(
                 definitions,
                 service.consumeInterceptors,
@@ -350,14 +351,9 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message contains the reason
      */
     public void awaitBroker(Duration timeout) throws InterruptedException {
-        var runtime = messaging.runtime().orElseThrow();
-        long began = System.nanoTime();
-        for (var trouble = runtime.listenerTrouble(); trouble != null; trouble = runtime.listenerTrouble()) {
-            if (System.nanoTime() - began > timeout.toNanos()) {
-                throw new IllegalStateException(
-                        "%s did not start consuming within %s: %s".formatted(service.name, timeout, trouble));
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
+        String problem = messaging.runtime().orElseThrow().awaitConsuming(timeout);
+        if (problem != null) {
+            throw new IllegalStateException("%s did not start consuming within %s: %s".formatted(service.name, timeout, problem));
         }
     }
 

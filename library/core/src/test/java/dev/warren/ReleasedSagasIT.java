@@ -94,6 +94,8 @@ class ReleasedSagasIT {
         DataSource database = tables.pool();
         try (var pool = (AutoCloseable) database;
                 var warren = trips(database).broker(vhost.amqpUri().toString()).start()) {
+            // At once: the call that this schedules must not be postponed by the age of the data.
+            warren.sagas().retry("trip", "parked", "pay", "operator");
             warren.awaitBroker(Await.LIMIT);
             boolean startedAgain = warren.transact(it -> warren.startSaga(it, TRIP, new Trip("ended", 100, null)));
             assertThat(startedAgain).as("the completed saga starts again").isFalse();
@@ -104,7 +106,6 @@ class ReleasedSagasIT {
                 warren.publish(transaction, new FlightBooked("waits-for-flight"));
                 return true;
             });
-            warren.sagas().retry("trip", "parked", "pay", "operator");
             warren.deadLetters().redrive(Filter.PARKED, true, "operator");
             await().untilAsserted(() -> assertThat(texts(database, "select name from done"))
                     .containsExactlyInAnyOrder(

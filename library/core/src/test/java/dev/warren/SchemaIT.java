@@ -138,7 +138,8 @@ class SchemaIT {
     @Test
     void each_mention_of_a_table_in_the_sources_is_marked() throws Exception {
         workshop.start(workshop.service().set("messaging.schema", "warren"));
-        var unmarked = Pattern.compile("(?m)^(?!\\s*(/\\*|\\*|//)).*(\\b(from|into|update|join|table) |regclass\\('|deleted\\(\")(%s)\\b.*"
+        var unmarked = Pattern.compile(("(?m)^(?!\\s*(/\\*|\\*|//)).*"
+                + "((\\b(from|into|update|join|table) |deleted\\(\")(%1$s)\\b|(?<!\\*/)'(%1$s)'(::regclass|\\)))")
                 .formatted(String.join("|", tables("warren"))));
 
         try (var files = Files.walk(Path.of("src/main/java"))) {

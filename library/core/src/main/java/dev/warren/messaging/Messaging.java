@@ -1,5 +1,9 @@
 package dev.warren.messaging;
 
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.Route;
+import dev.warren.internal.runtime.Resources;
+
 import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -236,15 +240,26 @@ public final class Messaging implements AutoCloseable {
     @API(status = API.Status.INTERNAL)
     public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
+        return start(service.participant(), service.contract(), Optional.of(service), application);
+    }
+
+    /** Starts a service that has handlers and no decider in the background. */
+    @API(status = API.Status.INTERNAL)
+    public <E> void start(Participant participant, Contract<E> contract, Handlers.Application application) {
+        start(participant, contract, Optional.<Service<E, String, Object, Object, Object>>empty(), application);
+    }
+
+    private <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
+            Participant service, Contract<E> contract, Optional<Service<E, K, S, I, F>> decider, Handlers.@Nullable Application application) {
         if (runtime != null) {
             throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
         }
-        String name = service.participant().name();
+        String name = service.name();
         DataSource database = infrastructure.database();
         DatabaseClock clock = infrastructure.clock();
         MeterRegistry meters = infrastructure.meters();
-        participant = service.participant();
-        declaration = topology.declare() ? new Declaration(participant, service.contract(), topology.journal()) : null;
+        participant = service;
+        declaration = topology.declare() ? new Declaration(participant, contract, topology.journal()) : null;
         links = new Links(link(name + " publishes"), link(name + " consumes"));
         ConnectionFactory broker = infrastructure.broker();
         var management = new Management(
@@ -252,30 +267,23 @@ public final class Messaging implements AutoCloseable {
         Optional<Bindings.Declarer> declarer = Optional.ofNullable(declaration).map(it -> it::declareMissing);
         bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
         var machine = new Machine.Real(clock, infrastructure.tracing());
-        handlers = Optional.ofNullable(application).map(it -> newHandlers(it, service.contract(), machine));
-        var started = new ServiceRuntime<>(
-                service,
-                configuration,
-                database,
-                infrastructure.transactions(),
-                links,
-                bindings,
-                meters,
-                machine,
-                this::isConsumedByPeer,
-                handlers.map(QueueConsumer.class::cast));
+        var resources = new Resources(configuration, database, infrastructure.transactions(), links, bindings, meters, machine);
+        var started = new ServiceRuntime<>(service, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
+            handlers = Optional.ofNullable(application).map(it -> newHandlers(it, contract, machine, deliveries, sagas));
+            return handlers.map(QueueConsumer.class::cast);
+        });
         if (configuration.migrations().only()) {
             migrateAndEnd(started);
         }
         deadLetters = new DeadLetters(
-                service.participant(),
+                service,
                 database,
                 started::relay,
-                handlers.map(Handlers::trial).orElse(started::rehearse),
+                started.dryRun(),
                 new DeadLetters.Settings(
                         retention.inbox(),
                         deadLetterSettings.redriveRate(),
-                        service.contract().privacy()),
+                        contract.privacy()),
                 clock);
         Gauge.builder("warren.dead.letters", deadLetters, DeadLetters::parked)
                 .description(
@@ -285,10 +293,10 @@ public final class Messaging implements AutoCloseable {
         runtime = started;
         links.publishing().start();
         links.consuming().start();
-        var publishes = service.contract().types().stream()
-                .filter(service.participant()::publishes)
+        var publishes = contract.types().stream()
+                .filter(service::publishes)
                 .toList();
-        Supplier<Profile> profile = () -> Profile.of(service.participant(), publishes, isReady());
+        Supplier<Profile> profile = () -> Profile.of(service, publishes, isReady());
         registry.describe(profile);
         started.start(() -> {
             prepared();
@@ -299,7 +307,8 @@ public final class Messaging implements AutoCloseable {
         return started.commands();
     }
 
-    private Handlers newHandlers(Handlers.Application application, Contract<?> contract, Machine machine) {
+    @SuppressWarnings("deprecation") // the released record has a component for it
+    private Handlers newHandlers(Handlers.Application application, Contract<?> contract, Machine machine, Deliveries deliveries, Route.Sagas sagas) {
         Participant service = served(participant);
         var environment = new Environment(
                 service,
@@ -314,7 +323,7 @@ public final class Messaging implements AutoCloseable {
                 served(bindings),
                 new EventMessages<>(service, contract),
                 new UnknownTypes(service, this::isConsumedByPeer));
-        return new Handlers(application, environment, source, configuration, handlerSettings, infrastructure.meters());
+        return new Handlers(application, environment, source, configuration, handlerSettings, infrastructure.meters(), deliveries, sagas);
     }
 
     private boolean isConsumedByPeer(String type) {

@@ -1,5 +1,6 @@
 package dev.warren.messaging;
 
+
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
@@ -21,8 +22,7 @@ import org.apiguardian.api.API;
  * Retries backOff = Retries.exponential(10, Duration.ofMillis(200), Duration.ofHours(1)).except(ParseException.class);
  * }
  *
- * <p>Handlers use the delays as given. For a {@link Decider}, each delay is rounded up to 1, 10 or 60 seconds, and
- * longer delays are shortened to 60 seconds.
+ * <p>Handlers, sagas and deciders use the delays as given.
  */
 @API(status = STABLE)
 public final class Retries {
@@ -163,7 +163,7 @@ public final class Retries {
     }
 
     /**
-     * Like {@link #delayAfter}, but rounded to the delay of a retry queue, in which a decider's messages wait.
+     * Like {@link #delayAfter}, but rounded up to the delay of a retry queue: 1, 10 or 60 seconds.
      *
      * @param attempts the number of failed attempts, from 1
      */

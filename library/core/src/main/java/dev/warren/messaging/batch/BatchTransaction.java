@@ -1,5 +1,11 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.messaging.time.Machine;
+import java.util.function.Consumer;
+
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.BatchLoop.Surroundings;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
@@ -26,50 +32,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One batch, one transaction: inbox, states and outbox change together or not at all. What the broker has confirmed meanwhile leaves the outbox
- * with it; what was said and asked is handed over once it is committed. Only on the writing thread.
- *
- * @param deletion when they leave: a statement for each batch would only hold up what has arrived
+ * One batch, one transaction: inbox, states and outbox change together or not at all. Events and effects are handed over
+ * once it is committed. Only on the decider's thread.
  */
 record BatchTransaction<K extends Comparable<K>, S, I, F>(
         Service<?, K, S, I, F> service,
         EventMessages<?> messages,
-        Surroundings surroundings,
+        Database database,
+        Machine machine,
+        OutboxSweep outbox,
         Deadlines<I, S> deadlines,
         Optional<EffectRunner<I, F>> effects,
         Outcomes<I, S> outcomes,
-        Housekeeping<S, I> housekeeping,
-        Every deletion) {
-
+        DeadlineWatch<S, I> watch) {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
     /** @param room how many deadlines that have passed by now may join the batch */
     void commit(List<Arrival<I, S>> batch, int room, Instant now) throws SQLException {
-        var confirmed =
-                batch.isEmpty() || deletion.isDue(now) ? surroundings.outgoing().takeConfirmed() : List.<UUID>of();
-        commit(batch, room, now, confirmed);
-    }
-
-    /** Leaves the outbox cleanup to the next batch, so that its failure is not blamed on the arrival. */
-    void commitAlone(Arrival<I, S> arrival, Instant now) throws SQLException {
-        commit(List.of(arrival), 0, now, List.of());
-    }
-
-    private void commit(List<Arrival<I, S>> batch, int room, Instant now, List<UUID> confirmed) throws SQLException {
-        if (batch.isEmpty() && confirmed.isEmpty() && room == 0) {
+        if (batch.isEmpty() && room == 0) {
             return;
         }
         Fold<K, S, I, F> fold = null;
         Span span = committing(batch);
         try {
-            fold = database().run(service.states(), transaction -> {
-                database().outbox().delete(transaction, confirmed);
-                return store(transaction, batch, room, now);
-            });
+            fold = database.run(service.states(), transaction -> store(transaction, batch, room, now));
             span.end();
         } finally {
             if (fold == null) {
-                surroundings.outgoing().putBack(confirmed);
                 Tracing.fail(span, "rolled back");
             }
         }
@@ -77,30 +66,29 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         if (fold.hasDeadlines()) {
             FailPoint.AFTER_DEADLINE_COMMIT.reached();
         }
-        surroundings.outgoing().forget(confirmed);
         handOver(fold, batch);
     }
 
     Fold<K, S, I, F> store(Connection transaction, List<Arrival<I, S>> batch, int room, Instant now)
             throws SQLException {
         var states = service.states();
-        var fresh = database().inbox().deferInsert(transaction, inboxIds(batch), now);
-        var arrivals = new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get()));
-        if (room > 0) {
-            arrivals.addAll(deadlines.find(transaction, now, room));
-        }
-        var inputs = arrivals.stream().flatMap(it -> it.about().stream()).toList();
+        var fresh = database.inbox().deferInsert(transaction, inboxIds(batch), now);
+        var arrivals = new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get(), duplicate -> {}));
+        List<Arrival<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
+        arrivals.addAll(due);
+        var inputs = arrivals.stream().map(Arrival::input).toList();
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
-        var fold = new Fold<>(service.participant(), service.decider(), messages, loaded, now);
-        withoutDuplicates(arrivals, fresh.get()).forEach(fold::add);
-        database().inbox().remove(transaction, fold.unhandled);
+        var fold = new Fold<>(service.decider(), messages, loaded, now);
+        withoutDuplicates(batch, fresh.get(), it -> fold.settlements.add(Map.entry(it, Outcome.Done.DUPLICATE))).forEach(fold::add);
+        due.forEach(fold::add);
+        database.inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
             states.save(transaction, fold.changes());
         }
         if (!fold.occurrences.isEmpty()) {
             states.record(transaction, fold.occurrences);
         }
-        database().outbox().insert(transaction, fold.out, now);
+        database.outbox().insert(transaction, fold.out, now);
         new Erasures(service.contract().privacy()).erase(transaction, fold.erased, now);
         FailPoint.BEFORE_COMMIT.reached();
         if (fold.hasDeadlines()) {
@@ -120,30 +108,37 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     }
 
     /** The batch without the events whose effect is committed already, or that the batch holds twice. */
-    private List<Arrival<I, S>> withoutDuplicates(List<Arrival<I, S>> batch, Set<UUID> fresh) {
+    private List<Arrival<I, S>> withoutDuplicates(List<Arrival<I, S>> batch, Set<UUID> fresh, Consumer<IncomingEvent> duplicates) {
         var left = new HashSet<>(fresh);
-        return batch.stream()
-                .filter(arrival -> !(arrival instanceof Arrival.Event<I, S> event) || left.remove(event.inboxId()))
-                .toList();
+        var others = new ArrayList<Arrival<I, S>>();
+        for (var arrival : batch) {
+            if (arrival instanceof Arrival.Event<I, S> event && !left.remove(event.inboxId())) {
+                duplicates.accept(event.incoming());
+            } else {
+                others.add(arrival);
+            }
+        }
+        return others;
     }
 
     /** It is committed: whatever fails here must not have the batch decided again. */
     private void handOver(Fold<K, S, I, F> fold, List<Arrival<I, S>> batch) {
-        // First, because a routed delivery that has not failed is acknowledged with the batch.
-        fold.routedFailures.forEach(Runnable::run);
         try {
-            surroundings.outgoing().offer(fold.out);
+            if (!fold.out.isEmpty()) {
+                outbox.relay(fold.out);
+            }
             effects.ifPresent(runner -> fold.effects.forEach(runner::start));
-            Instant committed = surroundings.machine().now();
-            outcomes.tell(fold, batch, committed);
+            Instant committed = machine.now();
+            outcomes.tell(fold, batch.size());
             fold.failedDeadlines().forEach(deadline -> deadlines.passOver(deadline, committed));
             if (!batch.isEmpty()) {
-                housekeeping.decided(fold.changes(), committed);
+                watch.decided(fold.changes(), committed);
             }
             service.states().committed(fold.changes());
         } catch (RuntimeException e) {
             log.error("A post-commit callback failed; the batch itself was committed", e);
         }
+        fold.settlements.forEach(it -> it.getKey().settle(it.getValue()));
     }
 
     /** A child of its first message's span and linked to all, as far as they are recorded. */
@@ -156,7 +151,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             if (arrival.span().isRecording()) {
                 span = span.isRecording()
                         ? span
-                        : surroundings.machine().tracing().begin(SpanKind.INTERNAL, "commit " + queue, arrival.trace());
+                        : machine.tracing().begin(SpanKind.INTERNAL, "commit " + queue, arrival.trace());
                 span.addLink(arrival.trace());
             }
         }
@@ -165,31 +160,22 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         return span;
     }
 
-    private Database database() {
-        return surroundings.database();
-    }
-
     static boolean isSuspect(Arrival<?, ?> arrival) {
-        return arrival instanceof Arrival.Event<?, ?> event && Suspects.isSuspect(event.delivery());
+        return arrival.delivered().filter(Suspects::isSuspect).isPresent();
     }
 
-    /** An arrival as it may be handled alone: one that came back too often is parked instead. */
-    Arrival<I, S> suspected(Arrival<I, S> arrival, Instant now) throws SQLException {
-        if (!(arrival instanceof Arrival.Event<I, S> event) || !isSuspect(event)) {
-            return arrival;
-        }
-        var id = event.inboxId();
-        return database().run(connection -> database().suspects().mayBeTried(connection, id, now))
-                ? arrival
-                : event.failed(Failure.CRASH_SUSPECT);
+    /** Counts an attempt for an event that came back very often, and returns false if it has had enough of them. */
+    boolean mayBeTried(Arrival<I, S> arrival, Instant now) throws SQLException {
+        return !(arrival instanceof Arrival.Event<I, S> event && isSuspect(event))
+                || database.run(connection -> database.suspects().mayBeTried(connection, event.inboxId(), now));
     }
 
-    /** Nobody died of it. */
+    /** Clears the crash counter of an event that was decided. */
     void clear(Arrival<I, S> arrival) {
         if (arrival instanceof Arrival.Event<I, S> event && isSuspect(event)) {
             try {
-                database().run(connection -> {
-                    database().suspects().clear(connection, event.inboxId());
+                database.run(connection -> {
+                    database.suspects().clear(connection, event.inboxId());
                     return event;
                 });
             } catch (SQLException e) {

@@ -1,5 +1,10 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.ServiceContext;
+import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.time.Machine;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.States;
@@ -28,31 +33,16 @@ public record Database(
     }
 
     <T> T run(Sql.Work<T> work) throws SQLException {
-        var result = new ArrayList<T>(1);
-        Availability.run(transactions, transaction -> {
-            result.add(work.in(transaction));
-            // The application's transaction manager may not check this.
-            TransactionState.requireNotAborted(transaction);
-            return result;
-        });
-        return result.getLast();
+        return Availability.call(transactions, work);
     }
 
     /** Runs work that uses the states. If they allow it, its statements can be {@linkplain Sql#defer deferred}. */
     <T> T run(States<?, ?, ?> states, Sql.Work<T> work) throws SQLException {
-        if (!states.isPipelined()) {
-            return run(work);
-        }
-        return run(transaction -> {
-            var pipeline = new Pipeline(transaction);
-            T result = work.in(pipeline.connection());
-            if (transactions instanceof JdbcTransactions) {
-                pipeline.flushAndCommit();
-            } else {
-                pipeline.flush();
-            }
-            return result;
-        });
+        return states.isPipelined() ? Availability.callPipelined(transactions, work) : run(work);
+    }
+
+    ServiceContext contextOf(Participant service, Machine machine, OutboxSweep sweep) {
+        return new ServiceContext(service, transactions, inbox, outbox, suspects, machine, sweep::relay);
     }
 
     /** See {@link Availability#outage}. */

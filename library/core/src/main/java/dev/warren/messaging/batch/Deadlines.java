@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.publish.Every;
+
 import dev.warren.messaging.States;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.tracing.Tracing;

@@ -1,5 +1,8 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.Outcome;
+
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision.Contradiction;
@@ -40,11 +43,10 @@ final class Fold<K extends Comparable<K>, S, I, F> {
      *
      * @param failure why it was not handled, or null
      */
-    record Outcome<I, S>(
+    record Result<I, S>(
             Arrival<I, S> arrival,
             @Nullable S state,
             @Nullable RuntimeException failure,
-            FailedMessages.@Nullable Copy copy,
             List<Message> said) {
 
         List<String> saidTypes() {
@@ -64,7 +66,6 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         }
     }
 
-    private final Participant participant;
     private final Decider<K, S, I, F> decider;
     private final EventMessages<?> messages;
     private final Map<K, S> before;
@@ -76,26 +77,22 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     /** Messages that are tried later, parked or left alone: the inbox must not hold them. */
     final List<UUID> unhandled = new ArrayList<>();
 
-    /** Hands each {@link Routed} delivery that failed back to its consumer; to be run after the commit. */
-    final List<Runnable> routedFailures = new ArrayList<>();
+    /** What became of each event, to be settled after the commit. */
+    final List<Map.Entry<IncomingEvent, Outcome>> settlements = new ArrayList<>();
 
     final List<Asked<F>> effects = new ArrayList<>();
-    final List<Outcome<I, S>> outcomes = new ArrayList<>();
+    final List<Result<I, S>> outcomes = new ArrayList<>();
     final List<Occurrence<K>> occurrences = new ArrayList<>();
     /** Whose personal data ends with what was said and heard. */
     final List<UUID> erased = new ArrayList<>();
 
-    private long undecided;
-    private long replaysLeftAlone;
     private @Nullable List<Change<S>> changes;
 
     Fold(
-            Participant participant,
             Decider<K, S, I, F> decider,
             EventMessages<?> messages,
             Map<K, S> loaded,
             Instant now) {
-        this.participant = participant;
         this.decider = decider;
         this.messages = messages;
         this.before = loaded;
@@ -104,18 +101,6 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     }
 
     void add(Arrival<I, S> arrival) {
-        switch (arrival) {
-            case Arrival.Input<I, S> input -> decide(input);
-            case Arrival.Skipped<I, S> skipped -> {
-                undecided++;
-                replaysLeftAlone += skipped.replay().isPresent() ? 1 : 0;
-            }
-            case Arrival.Unhandled<I, S> given ->
-                failed(given, new IllegalStateException(given.failure().reason()), given.failure());
-        }
-    }
-
-    private void decide(Arrival.Input<I, S> arrival) {
         try {
             I input = arrival.input();
             K key = decider.key(input);
@@ -125,27 +110,25 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                 case Decided<S, F> decided
                 when isReplay && !decided.effects().isEmpty() -> {
                     // Without the effect its state would wait for it, and ask again by its deadline.
-                    unhandled.add(causation(arrival));
-                    undecided++;
-                    replaysLeftAlone++;
+                    settle(arrival, Outcome.Done.REPLAY_IGNORED);
                 }
                 case Decided<S, F> decided -> become(key, decided, arrival);
                 case Ignored<S, F> ignored -> {
                     received(key, arrival);
-                    outcomes.add(new Outcome<>(arrival, state, null, null, List.of()));
+                    outcomes.add(new Result<>(arrival, state, null, List.of()));
+                    settle(arrival, Outcome.Done.HANDLED);
                 }
                 case Contradiction<S, F> contradiction -> {
                     @SuppressWarnings("deprecation") // released programs catch this subclass
                     var reason = new ContradictionException(contradiction.reason());
-                    failed(arrival, reason, Failure.of(reason));
+                    failed(arrival, reason);
                 }
             }
         } catch (RuntimeException e) {
-            failed(arrival, e, Failure.of(e));
+            failed(arrival, e);
         } catch (StackOverflowError | LinkageError | AssertionError e) {
             // The input's fault like any exception: it must not stop the one thread that decides.
-            var reason = new IllegalStateException(e);
-            failed(arrival, reason, Failure.of(reason));
+            failed(arrival, new IllegalStateException(e));
         }
     }
 
@@ -167,7 +150,8 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         steps.put(key, trace);
         out.addAll(written);
         decided.effects().forEach(effect -> effects.add(new Asked<>(effect, trace)));
-        outcomes.add(new Outcome<>(arrival, decided.state(), null, null, written));
+        outcomes.add(new Result<>(arrival, decided.state(), null, written));
+        settle(arrival, Outcome.Done.HANDLED);
     }
 
     private Message write(K key, PublishedEvent said, Arrival<I, S> arrival) {
@@ -192,41 +176,24 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         }
     }
 
-    private void failed(Arrival<I, S> arrival, RuntimeException failure, Failure why) {
-        var retries = arrival.about().map(decider::retries).orElse(why.retries());
-        Routed routed = arrival.routed();
-        if (routed != null) {
-            Throwable cause = arrival instanceof Arrival.Event<I, S> ? failure : null;
-            routedFailures.add(() -> routed.fail(why.retried(retries, failure), cause));
+    private void failed(Arrival<I, S> arrival, RuntimeException failure) {
+        outcomes.add(new Result<>(arrival, null, failure, List.of()));
+        if (arrival instanceof Arrival.Event<I, S>) {
+            settle(arrival, Outcome.Failed.thrown(failure, decider.retries(arrival.input())));
         }
-        var copy = arrival.delivered()
-                .filter(delivery -> routed == null)
-                .map(delivery -> FailedMessages.copy(participant, delivery, why.retried(retries, failure), now))
-                .orElse(null);
-        if (copy != null) {
-            out.add(copy.message());
-        }
+    }
+
+    private void settle(Arrival<I, S> arrival, Outcome outcome) {
         if (arrival instanceof Arrival.Event<I, S> event) {
-            unhandled.add(event.inboxId());
+            settlements.add(Map.entry(event.incoming(), outcome));
+            if (outcome != Outcome.Done.HANDLED) {
+                unhandled.add(event.inboxId());
+            }
         }
-        outcomes.add(new Outcome<>(arrival, null, failure, copy, List.of()));
     }
 
     boolean hasDeadlines() {
         return outcomes.stream().anyMatch(outcome -> outcome.arrival() instanceof Arrival.Due<I, S>);
-    }
-
-    /** Replayed messages that were kept from changing anything. */
-    long replaysLeftAlone() {
-        return replaysLeftAlone;
-    }
-
-    /** How many of the batch were seen to, one way or another, deadlines left aside; the others are duplicates. */
-    long seenTo() {
-        return undecided
-                + outcomes.stream()
-                        .filter(outcome -> !(outcome.arrival() instanceof Arrival.Due<I, S>))
-                        .count();
     }
 
     /** Deadlines that could not be decided and will be found again. */

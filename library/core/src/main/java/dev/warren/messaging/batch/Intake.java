@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.publish.OutboxSweep;
+
 import com.rabbitmq.client.Channel;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
@@ -40,7 +42,7 @@ final class Intake<I, S> implements Commands<I, S> {
     private final ArrayDeque<Arrival<I, S>> heldBack = new ArrayDeque<>();
 
     private final Outgoing outgoing;
-    private final Housekeeping<?, ?> outbox;
+    private final OutboxSweep outbox;
     private final Outcomes<I, S> outcomes;
     private final Machine machine;
     private final int usual;
@@ -49,7 +51,7 @@ final class Intake<I, S> implements Commands<I, S> {
     private volatile @Nullable String diagnosis;
 
     /** @param usual so many messages that nobody waits for them to be published: what a batch says waits for a moment, too */
-    Intake(Outgoing outgoing, Housekeeping<?, ?> outbox, Outcomes<I, S> outcomes, Machine machine, int usual) {
+    Intake(Outgoing outgoing, OutboxSweep outbox, Outcomes<I, S> outcomes, Machine machine, int usual) {
         this.outgoing = outgoing;
         this.outbox = outbox;
         this.outcomes = outcomes;

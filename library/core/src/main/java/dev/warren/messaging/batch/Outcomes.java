@@ -1,7 +1,8 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.MessageMeters;
+
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.Fold.Outcome;
 import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,10 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/**
- * Tells, after the commit, what became of each arrival: whoever waits for a command, the log, the meters and the trace. The span of an arrival
- * that is given up, because it comes again, is never ended and so never seen.
- */
+/** Reports after the commit what became of each input: to whoever waits for a command, to the log and to the trace. */
 final class Outcomes<I, S> {
 
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
@@ -28,49 +26,31 @@ final class Outcomes<I, S> {
     private final Executor threads;
     final MessageMeters meters;
 
-    Outcomes(MeterRegistry registry, Participant participant, Executor threads) {
+    Outcomes(MessageMeters meters, Executor threads) {
         this.threads = threads;
-        this.meters = new MessageMeters(registry, participant);
+        this.meters = meters;
     }
 
-    /** Tells of a whole batch; those who wait come first. */
-    void tell(Fold<?, S, I, ?> fold, List<Arrival<I, S>> batch, Instant committed) {
+    /** Reports a whole batch; those who wait come first. */
+    void tell(Fold<?, S, I, ?> fold, int batchSize) {
         fold.outcomes.forEach(this::answer);
-        if (!batch.isEmpty()) {
-            meters.batchSize.record(batch.size());
-            meters.duplicates.increment(batch.size() - fold.seenTo());
+        if (batchSize > 0) {
+            meters.batchSize.record(batchSize);
         }
-        meters.replaysLeftAlone.increment(fold.replaysLeftAlone());
         for (var outcome : fold.outcomes) {
-            end(outcome);
-            time(outcome, committed);
-        }
-        for (var arrival : batch) {
-            // Committed and not decided about: it had been handled before.
-            if (arrival.span().isRecording()) {
-                arrival.span().setAttribute("warren.outcome", "duplicate");
-                arrival.span().end();
-            }
+            log(outcome);
+            trace(outcome);
         }
     }
 
-    private void answer(Outcome<I, S> outcome) {
-        if (outcome.failure() != null && outcome.arrival().routed() != null) {
-            // Its consumer counts and logs it.
-            return;
-        }
+    private void answer(Fold.Result<I, S> outcome) {
         if (outcome.arrival() instanceof Arrival.Command<I, S> command) {
             if (outcome.failure() != null) {
                 fail(command, outcome.failure());
             } else if (command.answered().compareAndSet(false, true)) {
                 threads.execute(() -> command.answer().complete(outcome.state()));
             }
-        } else if (outcome.arrival().delivered().isPresent()) {
-            var copy = outcome.copy();
-            (copy == null ? meters.handled : copy.parked() ? meters.parked : meters.retried).increment();
         }
-        // Last: whatever becomes of a log line, whoever waits is answered.
-        log(outcome);
     }
 
     /** On a thread of its own: whoever waits may do anything with the answer. The first answer is the one that counts. */
@@ -81,9 +61,10 @@ final class Outcomes<I, S> {
         }
     }
 
-    private void log(Outcome<I, S> outcome) {
+    private void log(Fold.Result<I, S> outcome) {
         var arrival = outcome.arrival();
-        if (!(outcome.failure() == null ? log.isInfoEnabled() : log.isWarnEnabled())) {
+        // The failure of an event is logged when it is settled.
+        if (outcome.failure() == null ? !log.isInfoEnabled() : arrival.delivered().isPresent()) {
             return;
         }
         try {
@@ -96,9 +77,7 @@ final class Outcomes<I, S> {
             if (outcome.failure() == null) {
                 log.info("{} handled, published {}", arrival.name(), outcome.saidTypes());
             } else {
-                String again = "failed at attempt %s and will be retried";
-                String fate = fate(outcome.copy(), again);
-                log.warn("{} {}: {}", arrival.name(), fate, outcome.failure().getMessage());
+                log.warn("{} refused: {}", arrival.name(), outcome.failure().getMessage());
             }
         } catch (RuntimeException e) {
             // A log that fails must not keep anybody from his answer.
@@ -115,18 +94,7 @@ final class Outcomes<I, S> {
         }
     }
 
-    /** @param again what to call it when it is tried again */
-    private static String fate(FailedMessages.@Nullable Copy copy, String again) {
-        if (copy == null) {
-            return "refused";
-        }
-        if (copy.attempt() == 0) {
-            return "postponed";
-        }
-        return copy.parked() ? "parked" : again.formatted(copy.attempt());
-    }
-
-    private static void end(Outcome<?, ?> outcome) {
+    private static void trace(Fold.Result<?, ?> outcome) {
         Span span = outcome.arrival().span();
         if (!span.isRecording()) {
             return;
@@ -135,23 +103,18 @@ final class Outcomes<I, S> {
         if (correlation != null) {
             span.setAttribute(Tracing.CONVERSATION, correlation);
         }
+        if (!outcome.said().isEmpty()) {
+            span.setAttribute(SAID, outcome.saidTypes());
+        }
+        if (outcome.arrival().delivered().isPresent()) {
+            // Its span ends when it is settled.
+            return;
+        }
         if (outcome.failure() != null) {
-            span.setAttribute("warren.outcome", fate(outcome.copy(), "retried"));
+            span.setAttribute("warren.outcome", "refused");
             Tracing.fail(span, outcome.failure().getClass().getSimpleName());
         } else {
-            if (!outcome.said().isEmpty()) {
-                span.setAttribute(SAID, outcome.saidTypes());
-            }
             span.end();
-        }
-    }
-
-    /** How long an event took from whoever said it; history is left out, it was said long ago on purpose. */
-    void time(Outcome<?, ?> outcome, Instant committed) {
-        if (outcome.failure() == null
-                && outcome.arrival() instanceof Arrival.Event<?, ?> event
-                && event.replay().isEmpty()) {
-            meters.time(event.heard(), committed);
         }
     }
 }

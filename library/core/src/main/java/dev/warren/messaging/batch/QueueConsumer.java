@@ -1,5 +1,6 @@
 package dev.warren.messaging.batch;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Delivery;
@@ -9,7 +10,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Consumes a service's messages in place of its {@link BatchLoop}, which then only maintains the outbox. */
+/** The handlers of a service, as its runtime sees them. */
 @API(status = INTERNAL)
 public interface QueueConsumer {
 

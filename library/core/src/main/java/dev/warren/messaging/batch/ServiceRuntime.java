@@ -1,5 +1,16 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.Background;
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.Route;
+import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.runtime.Resources;
+import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.inbox.Recipient;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Commands;
@@ -45,7 +56,10 @@ import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A running service: two supervised connections, a listener, the batch loop and the relay, started and stopped together. */
+/**
+ * A running service. It starts and stops the parts in order, and runs the decider and the sweep of the outbox on threads of
+ * their own.
+ */
 @API(status = INTERNAL)
 public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
@@ -61,28 +75,25 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Contract<E> contract,
             Decider<K, S, I, F> decider,
             States<K, S, I> states,
-            Optional<Effects<I, F>> effects) {
+            Optional<Effects<I, F>> effects) {}
 
-        /** An event without personal data, and not a copy of something heard that is to be tried again. */
-        boolean isJournalled(Message message) {
-            return message.exchange().equals(participant.exchange(message.routingKey()))
-                    && participant.isJournalled(message.routingKey(), contract.privacy());
-        }
-    }
-
+    private final Participant participant;
+    private final Resources resources;
     private final Preparation preparation;
     private final Link consuming;
     private final Relay relay;
-    private final Bindings bindings;
+    private final OutboxSweep sweep;
+    private final Deliveries deliveries;
+    private final Optional<DeciderLoop<K, S, I, F>> decider;
     private final QueueDepths depths;
-    private final Clock clock;
     private final Listener listener;
     private final Optional<CatchUp> catchUp;
-    private final BatchLoop<E, K, S, I, F> loop;
-    private final UnknownTypes unknownTypes;
     private final Optional<QueueConsumer> handlers;
-    private volatile @Nullable Thread thread;
+    private final Thread sweeping;
+    private final Optional<Thread> deciding;
     private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile boolean isOpen;
+    private volatile BooleanSupplier isAlive = () -> true;
 
     public ServiceRuntime(
             Service<E, K, S, I, F> service,
@@ -121,44 +132,58 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Machine machine,
             Predicate<String> consumedByPeer,
             Optional<QueueConsumer> handlers) {
-        this.unknownTypes = new UnknownTypes(service.participant(), consumedByPeer);
-        this.handlers = handlers;
-        this.preparation = new Preparation(new Migrations(database, configuration.migrations()));
-        this.consuming = links.consuming();
-        this.bindings = bindings;
-        this.relay = new Relay(
-                links.publishing(),
-                service::isJournalled,
-                (message, reason) -> FailedMessages.unpublishable(
-                        service.participant(), message, reason, machine.clock().instant()),
-                configuration.outbox(),
-                machine.tracing());
-        this.loop = new BatchLoop<>(
-                service, configuration, new BatchLoop.Surroundings(Database.of(transactions), relay, machine, meters));
-        this.listener = new Listener(
-                links.consuming(),
-                service.participant().queue(),
-                configuration.prefetch(),
-                bindings,
-                handlers.<Consumer<Delivery>>map(it -> it::receive).orElse(this::decide));
-        this.catchUp = Optional.of(service.participant())
-                .filter(Participant::catchesUp)
-                .map(participant -> new CatchUp(
-                        participant,
-                        new CatchUp.Surroundings(links, bindings, database, configuration.prefetch(), machine.clock()),
-                        handlers.map(QueueConsumer::journal).orElse(loop)));
-        this.depths = new QueueDepths(links.consuming(), bindings.queues(), meters);
-        this.clock = machine.clock();
-        measure(meters);
+        this(service.participant(), service.contract(), Optional.of(service),
+                new Resources(configuration, database, transactions, links, bindings, meters, machine),
+                consumedByPeer, (deliveries, sagas) -> handlers);
     }
 
-    private void decide(Delivery delivery) {
-        String type = UnknownTypes.typeOf(delivery);
-        Optional.of(delivery)
-                .filter(it ->
-                        type != null && !unknownTypes.participant().consumes().contains(type))
-                .flatMap(unknownTypes::postponement)
-                .ifPresentOrElse(reason -> loop.fail(delivery, reason), () -> loop.receive(delivery));
+    /**
+     * @param service its decider, which executes the sagas if there are handlers; empty if it needs none
+     * @param handlers adds the routes of the handlers and sagas; returns empty if the decider consumes all events
+     */
+    public ServiceRuntime(Participant participant, Contract<E> contract, Optional<Service<E, K, S, I, F>> service, Resources resources,
+            Predicate<String> consumedByPeer, BiFunction<Deliveries, Route.Sagas, Optional<QueueConsumer>> handlers) {
+        MessagingConfiguration configuration = resources.configuration();
+        Machine machine = resources.machine();
+        Database database = Database.of(resources.transactions());
+        this.participant = participant;
+        this.resources = resources;
+        preparation = new Preparation(new Migrations(resources.database(), configuration.migrations()));
+        consuming = resources.links().consuming();
+        relay = new Relay(
+                resources.links().publishing(),
+                // Not a copy of a consumed event, and not one with personal data.
+                message -> message.exchange().equals(participant.exchange(message.routingKey()))
+                        && participant.isJournalled(message.routingKey(), contract.privacy()),
+                (message, reason) -> FailedMessages.unpublishable(participant, message, reason, machine.clock().instant()),
+                configuration.outbox(),
+                machine.tracing());
+        sweep = new OutboxSweep(database.transactions(), database.outbox(), relay, configuration.outbox());
+        sweeping = Waits.thread("outbox-sweep", () -> sweep.run(machine));
+        deliveries = new Deliveries(database.contextOf(participant, machine, sweep), new EventMessages<>(participant, contract),
+                new UnknownTypes(participant, consumedByPeer), configuration, resources.meters(), new Background.Threads());
+        var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
+        decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
+        deciding = decider.map(it -> Waits.thread("batches", it::run));
+        this.handlers = handlers.apply(deliveries, this::deciderRoute);
+        if (this.handlers.isEmpty()) {
+            deliveries.addForAllTypes(deciderRoute(new Recipient(participant, null), participant.queue()));
+        }
+        listener = new Listener(consuming, participant.queue(), configuration.prefetch(), resources.bindings(),
+                this.handlers.<Consumer<Delivery>>map(it -> it::receive).orElse(it -> deliveries.receive(participant.queue(), it)));
+        var journal = new CatchUp.Surroundings(resources.links(), resources.bindings(), resources.database(), configuration.prefetch(), machine.clock());
+        catchUp = Optional.of(participant).filter(Participant::catchesUp)
+                .map(it -> new CatchUp(it, journal, this.handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
+        depths = new QueueDepths(consuming, resources.bindings().queues(), resources.meters());
+        measure(resources.meters());
+    }
+
+    private Route deciderRoute(Recipient recipient, String queue) {
+        return decider.orElseThrow(ServiceRuntime::noDecider).route(recipient, queue);
+    }
+
+    private static IllegalStateException noDecider() {
+        return new IllegalStateException("This service has no Decider, so it cannot process commands or store state");
     }
 
     /** From memory, so that no scrape waits for broker or database. */
@@ -173,26 +198,37 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 .description("1 while the database accepts the service's transactions, 0 while it is unavailable")
                 .register(meters);
         relay.measure(meters);
-        bindings.measure(meters);
-        loop.housekeeping.measure(meters, clock);
+        resources.bindings().measure(meters);
+        sweep.measure(meters, resources.machine().clock());
+        Gauge.builder("warren.deadlines.overdue", this, it -> it.decider.map(loop -> loop.deadlines.overdue()).orElse(0))
+                .description("Deadlines that have expired but are not processed yet, counted up to 1000")
+                .register(meters);
     }
 
     public Commands<I, S> commands() {
-        return loop.commands();
+        return decider.<Commands<I, S>>map(it -> it.intake).orElse(command -> CompletableFuture.failedFuture(noDecider()));
     }
 
     /** Takes commands from now on; the tables must be there. */
     public void open() {
-        loop.open();
+        if (!isOpen) {
+            decider.ifPresent(it -> {
+                it.deadlines.countDowntime(resources.machine().now());
+                it.intake.open();
+            });
+            isOpen = true;
+        }
     }
 
     /** Why the service cannot commit, or null if it can. */
     public @Nullable String databaseTrouble() {
-        String preparing = preparation.trouble();
-        String deciding = preparing != null ? preparing : loop.intake.trouble();
-        return deciding != null
-                ? deciding
-                : handlers.map(QueueConsumer::databaseProblem).orElse(null);
+        return Optional.ofNullable(preparation.trouble())
+                .or(() -> Optional.ofNullable(isOpen ? null : "database migrations have not finished yet"))
+                .or(() -> decider.map(it -> it.intake.trouble()))
+                .or(() -> Optional.ofNullable(sweep.outage()))
+                .or(() -> Optional.ofNullable(deliveries.outages().cause()))
+                .or(() -> handlers.map(QueueConsumer::databaseProblem))
+                .orElse(null);
     }
 
     /** Whether tables are being made or changed, which may take hours. */
@@ -214,6 +250,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         return own != null ? own : handlers.map(QueueConsumer::consumerProblem).orElse(null);
     }
 
+    /** Blocks until the service consumes from all its queues. Returns why it does not when the timeout expires, or null. */
+    public @Nullable String awaitConsuming(Duration timeout) throws InterruptedException {
+        return consuming.awaitNoProblem(this::listenerTrouble, timeout);
+    }
+
     /** Whether the broker is there, but what this service needs on it is not, or not heard yet. */
     public boolean lacksTopology() {
         return consuming.trouble() == null && listenerTrouble() != null;
@@ -226,32 +267,36 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Takes over messages that somebody else has committed to the outbox; never blocks. */
     public void relay(List<Message> messages) {
-        loop.housekeeping.stir();
-        relay.offer(messages);
+        sweep.relay(messages);
     }
 
-    /** Takes a delivery for the decider from the consumer of a named handler's queue; never blocks. */
+    /** @deprecated Sagas have a {@link Route}. */
+    @Deprecated
     public void decide(Delivery delivery, Heard event, Span span, Routed routed) {
-        loop.receive(delivery, event, span, routed);
+        RoutedAdapter.decide(deciderRoute(new Recipient(participant, routed.handler()), participant.queue()), delivery, event, span, routed);
     }
 
     /** Makes the service look for deadlines, because one may have been stored outside its batches. */
     public void expectDeadline() {
-        loop.housekeeping.decided();
+        decider.ifPresent(it -> it.deadlines.decided());
     }
 
     /** Whether nothing is under way or soon due, so that the database need hardly be asked. */
     public boolean isAtRest() {
-        return loop.housekeeping.isAtRest();
+        return sweep.isIdle() && decider.map(it -> it.deadlines.isIdle()).orElse(true);
+    }
+
+    public Forecast.Trial dryRun() {
+        return deliveries.dryRun();
     }
 
     /** Handles dead letters and rolls it back; the reason of each that fails. */
     public Future<List<String>> rehearse(List<DeadLetter> letters) {
-        return loop.rehearse(letters);
+        return dryRun().of(letters);
     }
 
     public Optional<Dependency> dependency() {
-        return loop.effects.map(EffectRunner::dependency);
+        return decider.flatMap(it -> it.effects).map(EffectRunner::dependency);
     }
 
     public Condition condition() {
@@ -260,15 +305,14 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 listenerTrouble(),
                 relay.isBlocked(),
                 isPublishing(),
-                loop.effects.map(EffectRunner::congestion).orElse(null),
-                loop.housekeeping.backlog(),
-                loop.housekeeping.capacity());
+                decider.flatMap(it -> it.effects).map(EffectRunner::congestion).orElse(null),
+                sweep.backlog(),
+                sweep.capacity());
     }
 
-    /** Whether the thread that decides is there, or not yet, or not any more because the service stops. */
+    /** Returns false if a thread that the service needs has ended although the service was not stopped. */
     public boolean isAlive() {
-        Thread deciding = thread;
-        return deciding == null || deciding.isAlive() || stopping.getCount() == 0;
+        return isAlive.getAsBoolean() || stopping.getCount() == 0;
     }
 
     /** Blocks until the tables are up to date, and does nothing else. */
@@ -284,17 +328,19 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     public void start(Waits.Task prepared) {
         relay.start();
         depths.start();
-        Thread deciding = Waits.thread("batches", () -> run(prepared));
-        deciding.start();
-        thread = deciding;
+        Thread starting = Waits.thread("startup", () -> run(prepared));
+        starting.start();
+        isAlive = () -> starting.isAlive() || (sweeping.isAlive() && deciding.map(Thread::isAlive).orElse(true));
     }
 
     private void run(Waits.Task prepared) throws InterruptedException {
         // Messages are consumed only once there is a database that can take them.
         preparation.run(stopping, () -> handlers.isPresent() ? handlers.get().checkStoredState() : List.of());
         prepared.run();
+        open();
+        sweeping.start();
+        deciding.ifPresent(Thread::start);
         listen();
-        loop.run();
     }
 
     /** From the queue, at once or as soon as the service has caught up with what was said before it came. */
@@ -310,24 +356,34 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     }
 
     private void consume() {
-        listener.start();
+        // The service's queue comes last, so that its notification finds the others started.
         handlers.ifPresent(QueueConsumer::start);
+        listener.start();
     }
 
     /** Stops taking, finishes what was taken, publishes what was said, and leaves. Blocks for less than 18 seconds, usually for none. */
     public void stop() throws InterruptedException {
+        Clock clock = resources.machine().clock();
         Instant until = clock.instant().plus(BATCHES_AT_STOP);
         stopping.countDown();
         catchUp.ifPresent(CatchUp::stop);
         depths.close();
         listener.close();
-        loop.stop(EFFECTS_AT_STOP, until);
-        // A migration is taken up again by the next start, and may last for hours.
-        Thread deciding = thread;
-        if (deciding != null && deciding.isAlive() && preparation.trouble() == null) {
-            deciding.join(Duration.between(clock.instant(), until));
+        if (decider.isPresent()) {
+            decider.get().stop(EFFECTS_AT_STOP);
+            join(deciding.orElseThrow(), Duration.between(clock.instant(), until));
         }
+        deliveries.close();
+        sweep.stop(until);
+        join(sweeping, Duration.between(clock.instant(), until));
         relay.close();
         consuming.close();
+    }
+
+    /** Before the tables are ready, no thread has started. */
+    private static void join(Thread thread, Duration timeout) throws InterruptedException {
+        if (thread.isAlive()) {
+            thread.join(timeout);
+        }
     }
 }

@@ -1,5 +1,8 @@
 package dev.warren.messaging.broker;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AuthenticationFailureException;
@@ -12,6 +15,7 @@ import dev.warren.messaging.database.Failures;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -47,6 +51,7 @@ public final class Link implements AutoCloseable {
     private final String name;
     private final Opener opener;
     private final Thread supervisor;
+    private final AtomicReference<CompletableFuture<String>> nextChange = new AtomicReference<>(new CompletableFuture<>());
     private @Nullable Connection connection;
     private String trouble = "not connected yet";
     private volatile boolean blocked;
@@ -98,6 +103,25 @@ public final class Link implements AutoCloseable {
     /** Why there is no connection now, or null if there is one. */
     public synchronized @Nullable String trouble() {
         return isOpen() ? null : trouble;
+    }
+
+    /** Blocks until the function reports no problem or the timeout expires, and returns the last problem or null. */
+    public @Nullable String awaitNoProblem(Supplier<@Nullable String> problem, Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        while (true) {
+            var change = Objects.requireNonNull(nextChange.get());
+            String found = problem.get();
+            Duration left = timeout.minusNanos(System.nanoTime() - began);
+            if (found == null || !left.isPositive()) {
+                return found;
+            }
+            Waits.happens(change, left);
+        }
+    }
+
+    /** To be called when a listener of this link has begun to consume or has ended. */
+    void listenersChanged() {
+        Objects.requireNonNull(nextChange.getAndSet(new CompletableFuture<>())).complete("changed");
     }
 
     /** Whether the broker has stopped taking messages (RabbitMQ's memory and disk alarms). */

@@ -1,5 +1,6 @@
 package dev.warren.messaging.broker;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Channel;
@@ -124,6 +125,7 @@ public final class Listener implements AutoCloseable {
             trouble = null;
             log.info("Consuming from queue {}", name);
             upkeep.hears(channel, queue);
+            link.listenersChanged();
             var over = CompletableFuture.anyOf(stopped, subscription.gone());
             while (!Waits.happens(over, upkeep.interval())) {
                 upkeep.restore(channel);
@@ -140,6 +142,7 @@ public final class Listener implements AutoCloseable {
     /** Takes no further delivery soon, and returns at once. */
     public void stop() {
         stopped.complete("the service stops");
+        link.listenersChanged();
     }
 
     /** Stops taking deliveries and returns once no further one will come; what was delivered can still be acknowledged. */

@@ -1,5 +1,8 @@
 package dev.warren.messaging.database;
 
+
+import java.util.ArrayList;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.sql.Connection;
@@ -85,6 +88,32 @@ public final class Availability {
         } catch (SQLException | RuntimeException e) {
             return Optional.of(e);
         }
+    }
+
+    /** Like {@link #run}, and returns the result. Fails if the work has left the transaction aborted. */
+    public static <T> T call(Transactions transactions, Sql.Work<T> work) throws SQLException {
+        var result = new ArrayList<T>(1);
+        run(transactions, transaction -> {
+            result.add(work.in(transaction));
+            // The application's transaction manager may not check this.
+            TransactionState.requireNotAborted(transaction);
+            return result;
+        });
+        return result.getLast();
+    }
+
+    /** Like {@link #call}, for work whose statements may be {@linkplain Sql#defer deferred}. */
+    public static <T> T callPipelined(Transactions transactions, Sql.Work<T> work) throws SQLException {
+        return call(transactions, transaction -> {
+            var pipeline = new Pipeline(transaction);
+            T result = work.in(pipeline.connection());
+            if (transactions instanceof JdbcTransactions) {
+                pipeline.flushAndCommit();
+            } else {
+                pipeline.flush();
+            }
+            return result;
+        });
     }
 
     /**

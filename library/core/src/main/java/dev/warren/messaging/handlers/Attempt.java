@@ -1,5 +1,8 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Outcome;
+import java.util.Optional;
+
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.events.Message;
@@ -19,16 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** One try at handling a message, or a batch of one handler's messages. It belongs to the thread that runs it. */
 final class Attempt {
 
-    /** What became of a task in a committed transaction. */
-    enum Result {
-        HANDLED,
-        DUPLICATE,
-        /** Stored until its predecessor is handled. */
-        HELD,
-        /** The batch ran out of time, or the service stops. */
-        NOT_STARTED
-    }
-
     /** Carries any {@link Throwable} through a transaction manager, so that it rolls back. */
     private static final class RollbackException extends RuntimeException {
         RollbackException(Throwable cause) {
@@ -42,7 +35,9 @@ final class Attempt {
     private final @Nullable Pipeline pipeline;
     private final Turns turns;
 
-    final List<Result> results = new ArrayList<>();
+    /** By task, once the transaction is committed. Empty if the batch ran out of time before it, or the service stops. */
+    final List<Optional<Outcome.Done>> results = new ArrayList<>();
+
     final List<Message> published = Collections.synchronizedList(new ArrayList<>());
     /** Held events whose turn has come. */
     final List<Message> released = new ArrayList<>();
@@ -129,19 +124,19 @@ final class Attempt {
         for (Task task : tasks) {
             boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
             if (!claimed.ids().contains(task.inboxId())) {
-                results.add(Result.DUPLICATE);
+                results.add(Optional.of(Outcome.Done.DUPLICATE));
             } else if (invoker.isStopping() || (called && System.nanoTime() - deadline > 0)) {
-                results.add(Result.NOT_STARTED);
+                results.add(Optional.empty());
                 unhandled.add(task.inboxId());
             } else if (hasOrder
                     && task.handler().ordered()
                     && turns.hold(transaction, task.event().id(), task.delivery(), now)) {
-                results.add(Result.HELD);
+                results.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
             } else {
                 called = true;
                 call(task, transaction, claimed);
-                results.add(Result.HANDLED);
+                results.add(Optional.of(Outcome.Done.HANDLED));
                 if (hasOrder) {
                     predecessors.add(task.event().id());
                 }

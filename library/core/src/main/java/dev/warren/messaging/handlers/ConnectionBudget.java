@@ -1,5 +1,9 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Outages;
+import dev.warren.messaging.database.Sql;
+
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.schema.Schema;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
@@ -99,6 +103,16 @@ final class ConnectionBudget {
                 taken += held == 0 ? share.held : Math.max(1, share.held);
             }
             return taken < size;
+        }
+
+        /** Commits work of the engine for a task while it holds a connection, however many tries that takes. */
+        <T> T transact(Outages outages, Task task, Sql.Work<T> work) throws AbandonedException {
+            acquire();
+            try {
+                return outages.transact(task.delivery(), work);
+            } finally {
+                release();
+            }
         }
 
         void release() {

@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
@@ -39,17 +40,11 @@ public record Environment(
 
     /** Takes a delivery for one of the next batches of the service's decider; never blocks. */
     public interface BatchInput {
+        @SuppressWarnings("deprecation") // only the deprecated constructor of Handlers calls it
         void decide(Delivery delivery, Heard event, Span span, Routed routed);
     }
 
     <T> T transact(Sql.Work<T> work) throws SQLException {
-        var result = new ArrayList<T>(1);
-        Availability.run(transactions, transaction -> {
-            result.add(work.in(transaction));
-            // The application's transaction manager may not check this.
-            TransactionState.requireNotAborted(transaction);
-            return result;
-        });
-        return result.getLast();
+        return Availability.call(transactions, work);
     }
 }

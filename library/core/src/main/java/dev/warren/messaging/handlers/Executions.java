@@ -1,8 +1,10 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Outages;
+import dev.warren.internal.consume.Outcome;
+
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.handlers.Attempt.Result;
-import dev.warren.messaging.handlers.Outages.AbandonedException;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.util.ArrayList;
@@ -36,14 +38,14 @@ final class Executions {
     private final Environment environment;
     private final Invoker invoker;
     private final Outages outages;
-    private final Settlement settlement;
+    private final Results results;
     private final Semaphore oneSuspect = new Semaphore(1, true);
 
-    Executions(Environment environment, Invoker invoker, Outages outages, Settlement settlement) {
+    Executions(Environment environment, Invoker invoker, Outages outages, Results results) {
         this.environment = environment;
         this.invoker = invoker;
         this.outages = outages;
-        this.settlement = settlement;
+        this.results = results;
     }
 
     /** Handles a batch in one transaction. Returns the tasks that were not started, or empty if it was rolled back. */
@@ -66,7 +68,7 @@ final class Executions {
         }
     }
 
-    /** Handles one message, and returns when it is committed or its failure is. */
+    /** Handles one message, and returns when it is committed or has failed. */
     void alone(Task task, ConnectionBudget.Share connections) throws AbandonedException {
         if (!Suspects.isSuspect(task.delivery())) {
             handle(task, connections);
@@ -76,19 +78,17 @@ final class Executions {
         boolean exclusive = awaitOtherSuspects();
         try {
             var suspects = new Suspects();
-            if (outages.transact(
-                    task.delivery(),
-                    connections,
+            if (connections.transact(outages, task,
                     it -> suspects.mayBeTried(
                             it, task.inboxId(), environment.machine().now()))) {
                 handle(task, connections);
+                connections.transact(outages, task, it -> {
+                    suspects.clear(it, task.inboxId());
+                    return true;
+                });
             } else {
-                settlement.fail(task, Failure.CRASH_SUSPECT, null);
+                task.incoming().settle(Outcome.CRASH_SUSPECT);
             }
-            outages.transact(task.delivery(), connections, it -> {
-                suspects.clear(it, task.inboxId());
-                return true;
-            });
         } finally {
             if (exclusive) {
                 oneSuspect.release();
@@ -113,7 +113,7 @@ final class Executions {
                 connections.release();
             }
         } else {
-            new NonTransactionalExecution(environment, invoker, outages, settlement).run(task, connections);
+            new NonTransactionalExecution(environment, invoker, outages, results).run(task, connections);
         }
     }
 
@@ -136,7 +136,7 @@ final class Executions {
             revokeClaim(attempt, task);
             boolean free = outage || (lost && !attempt.called) || hasMetAnotherSearchPath(attempt, failure);
             if (!free && ++calls >= mostCalls(failure, lost)) {
-                settlement.fail(task, failure);
+                results.fail(task, failure, attempt.committing);
                 return;
             }
             log.debug(
@@ -188,14 +188,11 @@ final class Executions {
     }
 
     private List<Task> settle(Attempt attempt, List<Task> tasks) {
-        settlement.committed(tasks.size(), attempt.published, attempt.released);
+        results.committed(tasks.size(), attempt.published, attempt.released);
         var notStarted = new ArrayList<Task>();
         for (int i = 0; i < tasks.size(); i++) {
-            if (attempt.results.get(i) == Result.NOT_STARTED) {
-                notStarted.add(tasks.get(i));
-            } else {
-                settlement.finish(tasks.get(i), attempt.results.get(i));
-            }
+            Task task = tasks.get(i);
+            attempt.results.get(i).ifPresentOrElse(it -> results.finish(task, it), () -> notStarted.add(task));
         }
         return notStarted;
     }

@@ -1,5 +1,10 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.Route;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.ConsumeInterceptor;
@@ -69,54 +74,47 @@ public final class Handlers implements QueueConsumer {
     private final Environment environment;
     private final Duration shutdownTimeout;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("handler-timer").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("handler-timer").daemon().factory());
     private final Map<String, Workers> workers = new HashMap<>();
-    private final Acknowledgements acknowledgements;
+    private final Deliveries deliveries;
+    private volatile boolean ownsDeliveries;
     private final HandlerQueues queues;
     private final SourceQueues sources;
     private final Monitor monitor;
     private final Invoker invoker;
-    private final Outages outages;
-    private final Router router;
-    private final HandlerTrial trial;
 
-    public Handlers(
-            Application application,
-            Environment environment,
-            Source source,
-            MessagingConfiguration configuration,
-            HandlerSettings settings,
-            MeterRegistry meters) {
+    /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
+    @Deprecated
+    public Handlers(Application application, Environment environment, Source source, MessagingConfiguration configuration, HandlerSettings settings, MeterRegistry meters) {
+        this(application, environment, source, configuration, settings, meters,
+                StandaloneHandlers.deliveries(environment, source, configuration, meters), StandaloneHandlers.sagas(environment.decider()));
+        ownsDeliveries = true;
+    }
+
+    /** Adds a route for each handler and saga to the deliveries. */
+    public Handlers(Application application, Environment environment, Source source, MessagingConfiguration configuration, HandlerSettings settings, MeterRegistry meters, Deliveries deliveries, Route.Sagas sagas) {
         this.application = application;
         this.environment = environment;
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
-        acknowledgements = new Acknowledgements(timer, configuration.prefetch());
+        this.deliveries = deliveries;
         var broker = new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch());
-        queues = new HandlerQueues(service, application, broker, this::receive);
+        queues = new HandlerQueues(service, application, broker, deliveries::receive);
         sources = new SourceQueues(service.routes(), broker, this::receive);
         monitor = new Monitor(queues.names(), settings.timeout(), meters);
         invoker = new Invoker(application.interceptors(), monitor, stopping);
-        outages = new Outages(environment, stopping);
-        var settlement = new Settlement(
-                environment,
-                outages,
-                acknowledgements,
-                timer,
-                new MessageMeters(meters, service),
-                monitor,
-                configuration.outbox().claimAge());
-        var executions = new Executions(environment, invoker, outages, settlement);
+        var executions = new Executions(environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
         var pipelined = Optional.of(environment)
                 .filter(it -> !application.managesTransactions()
                         && application.interceptors().isEmpty());
-        var shared = new Workers.Shared(executions, settlement, acknowledgements, queues::isPaused, pipelined);
+        var shared = new Workers.Shared(executions, queues::isPaused, pipelined);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
-        router = new Router(
-                environment, source.messages(), source.unknownTypes(), application.handlers(), shared, this::dispatch);
-        trial = new HandlerTrial(environment, router, invoker, this::workers);
+        for (var handler : application.handlers()) {
+            deliveries.add(handler.type(), application.batched().contains(handler.name())
+                    ? sagas.of(handler.recipient(service), handler.queue(service))
+                    : new HandlerRoute(environment, handler, workers(handler), invoker));
+        }
         for (String name : queues.names()) {
             Gauge.builder("warren.handler.paused", queues, it -> it.isPaused(name) ? 1 : 0)
                     .description("1 while a handler is paused in this instance")
@@ -125,14 +123,6 @@ public final class Handlers implements QueueConsumer {
         }
         workers.values().forEach(Workers::start);
         var unused = timer.scheduleWithFixedDelay(this::inspect, 1, 1, TimeUnit.SECONDS);
-    }
-
-    private void dispatch(Task task) {
-        if (application.batched().contains(task.handler().name())) {
-            router.toDecider(task);
-        } else {
-            workers(task.handler()).backlog.add(task);
-        }
     }
 
     @Override
@@ -189,29 +179,12 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public void receive(Delivery delivery) {
-        receive(service.queue(), delivery);
-    }
-
-    private void receive(String queue, Delivery delivery) {
-        acknowledgements.expect(delivery, false);
-        router.route(queue, delivery);
+        deliveries.receive(service.queue(), delivery);
     }
 
     @Override
     public CatchUp.Handler journal() {
-        return new CatchUp.Handler() {
-            @Override
-            public void receive(Delivery delivery) {
-                acknowledgements.expect(delivery, true);
-                router.route(service.queue(), delivery);
-            }
-
-            @Override
-            public void skip(Delivery delivery, Runnable acknowledged) {
-                acknowledgements.expect(delivery, true);
-                acknowledgements.finish(delivery, acknowledged);
-            }
-        };
+        return deliveries.journal();
     }
 
     @Override
@@ -222,11 +195,11 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public @Nullable String databaseProblem() {
-        return outages.cause();
+        return deliveries.outages().cause();
     }
 
     public Forecast.Trial trial() {
-        return trial;
+        return deliveries.dryRun();
     }
 
     /** The handler call that the current thread is in, or null. */
@@ -255,31 +228,25 @@ public final class Handlers implements QueueConsumer {
     }
 
     /**
-     * Starts no further handler, waits for the running ones, and acknowledges what is committed. The broker requeues the
-     * rest when the connection closes. A second call does nothing.
+     * Starts no further handler and waits for the running ones. The broker requeues the other messages when the connection
+     * closes. A second call does nothing.
      */
     public synchronized void close() throws InterruptedException {
         if (invoker.isStopping()) {
             return;
         }
         stopping.countDown();
+        deliveries.outages().stop();
+        timer.shutdown();
         queues.close();
         sources.close();
         workers.values().forEach(group -> group.backlog.close());
-        try {
-            if (!awaitWorkers(shutdownTimeout)) {
-                invoker.abortRunning();
-                awaitWorkers(Duration.ofSeconds(1));
-            }
-            router.close();
-        } finally {
-            // A socket that does not accept the acknowledgements must not hold up the shutdown.
-            timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-            timer.execute(acknowledgements::send);
-            timer.shutdown();
+        if (!awaitWorkers(shutdownTimeout)) {
+            invoker.abortRunning();
+            awaitWorkers(Duration.ofSeconds(1));
         }
-        if (!timer.awaitTermination(1, TimeUnit.SECONDS)) {
-            log.warn("The last acknowledgements could not be sent; the inbox will skip the redeliveries");
+        if (ownsDeliveries) {
+            deliveries.close();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.StackTraces;
+
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.database.Failures;

@@ -1,9 +1,11 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Outages;
+import dev.warren.internal.consume.Outcome;
+
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.handlers.Attempt.Result;
-import dev.warren.messaging.handlers.Outages.AbandonedException;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
@@ -11,14 +13,14 @@ import java.time.Instant;
 import java.util.List;
 
 /** Calls a handler between two short transactions: one that checks the inbox, and one that records the message there. */
-record NonTransactionalExecution(Environment environment, Invoker invoker, Outages outages, Settlement settlement) {
+record NonTransactionalExecution(Environment environment, Invoker invoker, Outages outages, Results results) {
 
     void run(Task task, ConnectionBudget.Share connections) throws AbandonedException {
         var turns = new Turns(environment.service(), task.handler().givenName());
         boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
-        Result result = outages.transact(task.delivery(), connections, transaction -> {
+        Outcome.Done result = connections.transact(outages, task, transaction -> {
             if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
-                return Result.DUPLICATE;
+                return Outcome.Done.DUPLICATE;
             }
             boolean held = hasOrder
                     && task.handler().ordered()
@@ -27,26 +29,26 @@ record NonTransactionalExecution(Environment environment, Invoker invoker, Outag
                             task.event().id(),
                             task.delivery(),
                             environment.machine().now());
-            return held ? Result.HELD : Result.HANDLED;
+            return held ? Outcome.Done.HELD : Outcome.Done.HANDLED;
         });
-        if (result == Result.HANDLED) {
+        if (result == Outcome.Done.HANDLED) {
             if (!call(task, connections)) {
                 return;
             }
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
-            var released = outages.transact(task.delivery(), connections, transaction -> {
+            var released = connections.transact(outages, task, transaction -> {
                 Instant now = environment.machine().now();
                 new Inbox().insert(transaction, List.of(task.inboxId()), now);
                 return Attempt.release(
                         turns, transaction, hasOrder ? List.of(task.event().id()) : List.of(), now);
             });
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
-            settlement.committed(1, List.of(), released);
+            results.committed(1, List.of(), released);
         }
-        settlement.finish(task, result);
+        results.finish(task, result);
     }
 
-    /** Calls a non-transactional handler; returns false if it failed and that is recorded. */
+    /** Calls a non-transactional handler; returns false if it failed. */
     private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
         while (!invoker.isStopping()) {
             Throwable failure =
@@ -58,7 +60,7 @@ record NonTransactionalExecution(Environment environment, Invoker invoker, Outag
             try {
                 if (!invoker.isAborted()
                         && (Failures.of(failure) != Failures.OUTAGE || !outages.awaitEnd(task.delivery()))) {
-                    settlement.fail(task, failure);
+                    results.fail(task, failure, false);
                     return false;
                 }
             } finally {

@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
@@ -10,26 +11,38 @@ import dev.warren.messaging.retry.FailedMessages;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 
+
 /**
- * A delivery that waits for its handler.
+ * An event that waits for its handler.
  *
  * @param number in the order of arrival
  * @param key tasks with equal keys never run at the same time
  */
-record Task(
-        long number, Object key, Delivery delivery, HandlerDefinition handler, Heard event, UUID inboxId, Span span) {
+record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition handler) {
 
-    /** Its channel is closed, so the broker delivers the message again. */
+    Delivery delivery() {
+        return incoming.delivery();
+    }
+
+    Heard event() {
+        return incoming.event();
+    }
+
+    UUID inboxId() {
+        return incoming.inboxId();
+    }
+
+    Span span() {
+        return incoming.span();
+    }
+
     boolean isStale() {
-        return !delivery.channel().isOpen();
+        return incoming.isStale();
     }
 
     MessageMetadata metadata() {
-        var properties = delivery.properties();
-        return new MessageMetadata(
-                event.id(),
-                event.type(),
-                event.at(),
+        var properties = delivery().properties();
+        return new MessageMetadata(event().id(), event().type(), event().at(),
                 FailedMessages.attempts(Headers.of(properties)) + 1,
                 Headers.text(properties, "cloudEvents:causationid"),
                 ApplicationHeaders.of(properties));
@@ -37,6 +50,6 @@ record Task(
 
     /** Whether it may share a transaction with others of its handler. */
     boolean isBatchable() {
-        return handler.execution().batchSize() > 1 && !Suspects.isSuspect(delivery);
+        return handler.execution().batchSize() > 1 && !Suspects.isSuspect(delivery());
     }
 }

@@ -1,7 +1,11 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.Outcome;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.handlers.Outages.AbandonedException;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** The threads and backlog of one handler with concurrency, or the single thread that the default handlers share. */
-final class Workers {
+final class Workers implements Executor {
 
     private static final Logger log = LoggerFactory.getLogger(Workers.class);
 
@@ -25,13 +29,12 @@ final class Workers {
      */
     record Shared(
             Executions executions,
-            Settlement settlement,
-            Acknowledgements acknowledgements,
             Predicate<String> isPaused,
             Optional<Environment> pipelined) {}
 
     final Backlog backlog = new Backlog();
-    final ConnectionBudget.Share connections;
+    final AtomicLong arrivals = new AtomicLong();
+    private final ConnectionBudget.Share connections;
     private final Shared shared;
     private final List<Thread> threads;
 
@@ -46,6 +49,19 @@ final class Workers {
 
     void start() {
         threads.forEach(Thread::start);
+    }
+
+    /** Runs a dry run ahead of the waiting tasks, with one of the group's connections. */
+    @Override
+    public void execute(Runnable dryRun) {
+        backlog.add(() -> {
+            connections.acquire();
+            try {
+                dryRun.run();
+            } finally {
+                connections.release();
+            }
+        });
     }
 
     /** Returns whether all threads have ended by a time of {@link System#nanoTime}. A handler may itself be the caller. */
@@ -124,11 +140,8 @@ final class Workers {
             handleWithFollowing(task, shared.pipelined().get());
         } else if (!isPaused(task)) {
             shared.executions().alone(task, connections);
-        } else if (task.handler().hasOwnQueue()) {
-            shared.acknowledgements().requeue(task.delivery());
         } else {
-            // The service's queue is still consumed for the other default handlers.
-            shared.settlement().fail(task, Failure.postponed("its handler is paused"), null);
+            task.incoming().settle(new Outcome.Paused());
         }
     }
 

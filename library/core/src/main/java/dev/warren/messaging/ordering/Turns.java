@@ -44,7 +44,7 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     /** Whoever finishes an event and whoever begins to wait for it take turns: neither would see the other. Few locks, in one order. */
     private static final String LOCK = """
-            select pg_advisory_xact_lock('held_events'::regclass::oid::int, share)
+            select pg_advisory_xact_lock(/*warren.*/'held_events'::regclass::oid::int, share)
             from (select distinct hashtext(id) & 1023 as share from unnest(?::text[]) as id order by 1) as shares""";
 
     private static final String STANDING = """

@@ -1,5 +1,6 @@
 package dev.warren.messaging.retry;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;
@@ -143,14 +144,14 @@ public final class FailedMessages {
         }
     }
 
-    /** Returns the copy of a decider's message, which always waits in a retry queue. */
+    /** Returns a copy that waits in a retry queue, with its delay rounded up accordingly. */
     public static Copy copy(Participant participant, Delivery delivery, Failure failure, Instant now) {
         long attempt = attempts(Headers.of(delivery.properties())) + 1;
         var delay = failure.retries().queueDelayAfter(attempt);
         return copy(new Recipient(participant, null), participant.queue(), delivery, failure, delay, now);
     }
 
-    /** Returns the copy of a handler's message, which returns to the given queue unless it is parked. */
+    /** Returns a copy that returns to the given queue unless it is parked. */
     public static Copy copy(Recipient recipient, String queue, Delivery delivery, Failure failure, Instant now) {
         long attempt = attempts(Headers.of(delivery.properties())) + 1;
         return copy(recipient, queue, delivery, failure, failure.retries().delayAfter(attempt), now);

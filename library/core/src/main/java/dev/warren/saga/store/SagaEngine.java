@@ -1,12 +1,13 @@
 package dev.warren.saga.store;
 
+import dev.warren.internal.consume.SagaEvent;
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.batch.Routed;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;
 import java.time.Clock;
@@ -27,17 +28,17 @@ public record SagaEngine(Programs programs, Clock clock)
     /** @param effect an effect of the saga's decider */
     public record SagaEffect(SagaKey key, Object effect, Map<String, String> formerNames) {}
 
-    /** @param event a {@link Routed.Event} */
+    /** @param event a {@link SagaEvent} */
     @Override
     public Command toInput(Object event, long sequence) {
-        var routed = (Routed.Event) event;
+        var routed = (SagaEvent) event;
         String saga = Programs.sagaOf(routed.handler());
         return command(saga, programs.get(saga).decider().toInput(routed.event(), sequence));
     }
 
     /** Returns the command for an event that a saga's handler has received. */
     public Command command(String handler, Object event, long sequence) {
-        return toInput(new Routed.Event(handler, event), sequence);
+        return toInput(new SagaEvent(handler, event), sequence);
     }
 
     /** Addresses an input of a saga's decider to its instance. */

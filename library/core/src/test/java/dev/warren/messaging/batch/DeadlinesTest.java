@@ -62,7 +62,7 @@ class DeadlinesTest {
 
     private List<String> found(Instant now) throws SQLException {
         return deadlines.find(null, now, 2).stream()
-                .map(it -> it.about().orElseThrow())
+                .map(Arrival::input)
                 .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.consume.IncomingEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -81,7 +83,7 @@ class FoldTest {
             text -> Optional.empty());
 
     private Fold<String, String, Append, String> fold(Map<String, String> loaded) {
-        return new Fold<>(ECHO, new Echo(), new EventMessages<>(ECHO, CONTRACT), loaded, NOW);
+        return new Fold<>(new Echo(), new EventMessages<>(ECHO, CONTRACT), loaded, NOW);
     }
 
     private static Arrival<Append, String> event(String key, String word) {
@@ -91,7 +93,19 @@ class FoldTest {
                 new BasicProperties(),
                 word.getBytes(StandardCharsets.UTF_8));
         var heard = new Heard(UUID.randomUUID(), "x.y.v1", word, 1, NOW.minusSeconds(1));
-        return new Arrival.Event<>(delivery, heard, new Append(key, word), aStep());
+        return event(delivery, heard, new Append(key, word));
+    }
+
+    private static Arrival<Append, String> event(Delivery delivery, Heard heard, Append input) {
+        return new Arrival.Event<>(new IncomingEvent(null, delivery, heard, heard.id(), aStep(), null), input);
+    }
+
+    private static List<Failure> failures(Fold<?, ?, ?, ?> fold) {
+        return fold.settlements.stream()
+                .map(Map.Entry::getValue)
+                .filter(Outcome.Failed.class::isInstance)
+                .map(outcome -> ((Outcome.Failed) outcome).classified())
+                .toList();
     }
 
     private static List<Change<String>> withoutSteps(Fold<?, String, ?, ?> fold) {
@@ -106,13 +120,11 @@ class FoldTest {
 
     private static Arrival<Append, String> replayed(String key, String word) {
         var told = (Arrival.Event<Append, String>) event(key, word);
-        var delivery = told.delivery();
+        var delivery = told.incoming().delivery();
         var properties = Replays.marked(delivery.properties(), "a run");
-        return new Arrival.Event<>(
-                new Delivery(null, delivery.envelope(), properties, delivery.body()),
+        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()),
                 told.heard(),
-                told.input(),
-                aStep());
+                told.input());
     }
 
     private static Arrival<Append, String> command(String key, String word) {
@@ -129,7 +141,7 @@ class FoldTest {
         assertThat(withoutSteps(fold)).containsExactly(new Change<>("x", "xyz"), new Change<>(null, "12"));
         assertThat(fold.out).extracting(FoldTest::body).containsExactly("xy", "1", "xyz", "12");
         assertThat(fold.effects).extracting(Asked::effect).containsExactly("xy", "1", "xyz", "12");
-        assertThat(fold.outcomes).extracting(Fold.Outcome::state).containsExactly("xy", "1", "xyz", "12");
+        assertThat(fold.outcomes).extracting(Fold.Result::state).containsExactly("xy", "1", "xyz", "12");
     }
 
     @Test
@@ -140,7 +152,7 @@ class FoldTest {
         fold.add(command("a", tooMuch));
         fold.add(event("a", "y"));
         assertThat(withoutSteps(fold)).containsExactly(new Change<>("x", "xy"));
-        assertThat(fold.outcomes.getFirst().copy().parked()).isTrue();
+        assertThat(failures(fold).getFirst().permanent()).isTrue();
         assertThat(fold.outcomes.get(1).failure())
                 .isInstanceOf(MessageTooLargeException.class)
                 .hasMessageContainingAll("MESSAGE_TOO_LARGE", "echo.heard.v1", "16777217", "16777216");
@@ -189,7 +201,7 @@ class FoldTest {
         fold.add(event("c", "ignored"));
         assertThat(fold.changes()).isEmpty();
         assertThat(fold.out).isEmpty();
-        assertThat(fold.outcomes).extracting(Fold.Outcome::state).containsExactly("x", "y", null);
+        assertThat(fold.outcomes).extracting(Fold.Result::state).containsExactly("x", "y", null);
     }
 
     @Test
@@ -198,24 +210,15 @@ class FoldTest {
         var poison = event("a", "poison");
         var contradiction = event("a", "contradiction");
         var bottomless = event("a", "bottomless");
-        var unreadable = new Arrival.Unhandled<Append, String>(
-                event("a", "body").delivered().orElseThrow(), Failure.permanent("no JSON"), aStep());
         fold.add(event("a", "1"));
         fold.add(poison);
         fold.add(contradiction);
         fold.add(bottomless);
-        fold.add(unreadable);
         fold.add(event("a", "2"));
         assertThat(withoutSteps(fold)).containsExactly(new Change<>(null, "12"));
         assertThat(fold.unhandled).containsExactly(id(poison), id(contradiction), id(bottomless));
-        assertThat(fold.out)
-                .filteredOn(message -> message.routingKey().equals("echo-service.events.dead"))
-                .extracting(FoldTest::reason)
-                .containsExactly("nobody says that", "no JSON");
-        assertThat(fold.out)
-                .filteredOn(message -> message.routingKey().equals("echo-service.events.retry.1s"))
-                .extracting(FoldTest::reason)
-                .satisfiesExactly(
+        assertThat(failures(fold)).filteredOn(Failure::permanent).extracting(Failure::reason).containsExactly("nobody says that");
+        assertThat(failures(fold)).filteredOn(failure -> !failure.permanent()).extracting(Failure::reason).satisfiesExactly(
                         reason -> assertThat(reason).contains("indigestible"),
                         reason -> assertThat(reason).contains("StackOverflowError"));
     }
@@ -239,7 +242,7 @@ class FoldTest {
         fold.add(new Arrival.Due<>(new Append("a", "1"), aStep()));
         fold.add(event("a", "2"));
         assertThat(fold.failedDeadlines()).containsExactly(new Append("a", "poison"));
-        assertThat(fold.seenTo()).isEqualTo(1);
+        assertThat(fold.settlements).extracting(Map.Entry::getValue).containsExactly(Outcome.Done.HANDLED);
     }
 
     private static UUID id(Arrival<Append, String> arrival) {
@@ -248,10 +251,6 @@ class FoldTest {
 
     private static String body(Message message) {
         return new String(message.body(), StandardCharsets.UTF_8);
-    }
-
-    private static String reason(Message message) {
-        return String.valueOf(message.properties().getHeaders().get("warren-reason"));
     }
 
     @Test
@@ -265,8 +264,7 @@ class FoldTest {
         assertThat(fold.unhandled)
                 .as("the inbox must not hold it: told for the first time it is handled")
                 .containsExactly(((Arrival.Event<?, ?>) told).heard().id());
-        assertThat(fold.replaysLeftAlone()).isEqualTo(1);
-        assertThat(fold.seenTo()).isEqualTo(1);
+        assertThat(fold.settlements).extracting(Map.Entry::getValue).containsExactly(Outcome.Done.REPLAY_IGNORED);
     }
 
     @Test
@@ -279,15 +277,5 @@ class FoldTest {
                 .extracting(message -> Replays.run(message.properties()))
                 .containsExactly(Optional.of("a run"), Optional.empty());
         assertThat(fold.unhandled).isEmpty();
-    }
-
-    @Test
-    void a_delivery_that_is_skipped_changes_nothing_and_is_no_duplicate() {
-        var fold = fold(Map.of("a", "x"));
-        fold.add(new Arrival.Skipped<>(event("a", "y").delivered().orElseThrow(), () -> {}));
-        assertThat(fold.changes()).isEmpty();
-        assertThat(fold.outcomes).isEmpty();
-        assertThat(fold.seenTo()).isEqualTo(1);
-        assertThat(fold.replaysLeftAlone()).isZero();
     }
 }

@@ -1,5 +1,8 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.publish.OutboxSweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,12 +53,12 @@ class IntakeTest {
     };
     private final Intake<String, String> intake = new Intake<>(
             outgoing,
-            new Housekeeping<>(
+            new OutboxSweep(
                     null,
                     null,
                     outgoing,
                     new OutboxConfiguration(1, 1, 1, Duration.ofSeconds(1), Duration.ofSeconds(1))),
-            new Outcomes<>(new SimpleMeterRegistry(), new Participant("echo-service", "echo", Set.of()), Runnable::run),
+            new Outcomes<>(new MessageMeters(new SimpleMeterRegistry(), new Participant("echo-service", "echo", Set.of())), Runnable::run),
             new Hurried(),
             USUAL);
 
@@ -180,7 +183,7 @@ class IntakeTest {
     private void deliver(Channel channel, long tag) {
         var delivery = new Delivery(
                 channel, new Envelope(tag, false, "orders", "order.placed.v1"), new BasicProperties(), new byte[0]);
-        intake.add(new Arrival.Unhandled<>(delivery, Failure.permanent("for a test"), Span.getInvalid()));
+        intake.add(new Arrival.Event<>(new IncomingEvent(null, delivery, null, null, Span.getInvalid(), null), "event"));
     }
 
     /** Knows nothing but whether it is open. */

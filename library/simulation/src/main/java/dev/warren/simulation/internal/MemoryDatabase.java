@@ -110,6 +110,12 @@ public final class MemoryDatabase {
     private @Nullable Object call(String method, Object[] arguments) throws SQLException {
         switch (method) {
             case "setAutoCommit" -> autoCommit = (boolean) arguments[0];
+            case "getAutoCommit" -> {
+                return autoCommit;
+            }
+            case "isClosed" -> {
+                return false;
+            }
             case "commit" -> commit();
             case "rollback", "close" -> pending.clear();
             case "isWrapperFor" -> {
@@ -171,6 +177,11 @@ public final class MemoryDatabase {
                     said.putIfAbsent(message.id(), message);
                 });
             }
+        }
+
+        @Override
+        public void insertUntil(Connection transaction, Message message, Instant due, Duration age) {
+            insert(transaction, List.of(message), due.minus(age));
         }
 
         @Override

@@ -1,21 +1,26 @@
-package dev.warren.messaging.batch;
+package dev.warren.internal.publish;
+
+
+import org.apiguardian.api.API;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Something to do once per interval. A clock that was set back makes it due at once, instead of never for as long. Only on one thread. */
-final class Every {
+@API(status = INTERNAL)
+public final class Every {
 
     private final Duration interval;
     private @Nullable Instant last;
 
-    Every(Duration interval) {
+    public Every(Duration interval) {
         this.interval = interval;
     }
 
     /** Whether it is due now; then it is due again an interval later. */
-    boolean isDue(Instant now) {
+    public boolean isDue(Instant now) {
         if (last != null && !now.isBefore(last) && now.isBefore(last.plus(interval))) {
             return false;
         }
@@ -23,11 +28,11 @@ final class Every {
         return true;
     }
 
-    void done(Instant now) {
+    public void done(Instant now) {
         last = now;
     }
 
-    void hurry() {
+    public void hurry() {
         last = null;
     }
 }

@@ -1,4 +1,6 @@
-package dev.warren.messaging.batch;
+package dev.warren.internal.consume;
+
+
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 

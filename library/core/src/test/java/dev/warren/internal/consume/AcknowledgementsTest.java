@@ -1,4 +1,4 @@
-package dev.warren.messaging.handlers;
+package dev.warren.internal.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,9 +44,7 @@ class AcknowledgementsTest {
     void exactly_the_finished_deliveries_are_acknowledged_in_whatever_order_they_finish(
             @ForAll long seed, @ForAll boolean stream) {
         var random = new Random(seed);
-        var stoppedTimer = new ScheduledThreadPoolExecutor(0, new ThreadPoolExecutor.DiscardPolicy());
-        stoppedTimer.shutdown();
-        var acknowledgements = new Acknowledgements(stoppedTimer, 512);
+        var acknowledgements = new Acknowledgements(new ManualBackground(), 512);
         var open = new ArrayList<Delivery>();
         for (long tag = 1; tag <= 30; tag++) {
             open.add(new Delivery(channel, new Envelope(tag, false, "", ""), new BasicProperties(), new byte[0]));

@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Decider;
@@ -12,7 +13,8 @@ import java.util.Map;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the decider's place in a service that has only handlers: its batch loop gets no inputs and maintains the outbox. */
+/** @deprecated A service that has only handlers needs no decider. */
+@Deprecated
 @API(status = INTERNAL)
 public final class NoDecider implements Decider<String, Object, Object, Void>, States<String, Object, Object> {
 

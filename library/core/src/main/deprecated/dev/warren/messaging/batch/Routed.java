@@ -1,5 +1,6 @@
 package dev.warren.messaging.batch;
 
+
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.retry.FailedMessages.Failure;
@@ -8,14 +9,15 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A delivery from the queue of a named handler that is decided in a batch, as those of sagas are. Its consumer, and not
- * the batch loop, acknowledges it and stores its retry or dead letter. Only the first call of {@link #finish} or
- * {@link #fail} counts, and neither blocks.
+ * A saga's delivery, which its consumer acknowledges or retries. Only the first call of {@link #finish} or {@link #fail} counts.
+ *
+ * @deprecated All deliveries take one path now.
  */
+@Deprecated
 @API(status = INTERNAL)
 public interface Routed {
 
-    /** What {@link Decider#toInput} receives for such a delivery. */
+    /** An event with the name of its handler. */
     record Event(String handler, Object event) {}
 
     String handler();

@@ -1,5 +1,6 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.publish.OutboxSweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -27,11 +28,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How often a service asks its database while nothing arrives. */
-class HousekeepingTest implements States<String, String, String> {
+class IdlePollingTest implements States<String, String, String> {
 
     /** Supports only the statement with which a transaction is checked before its commit. */
     private static final Connection CONNECTION = (Connection) Proxy.newProxyInstance(
-            HousekeepingTest.class.getClassLoader(),
+            IdlePollingTest.class.getClassLoader(),
             new Class<?>[] {Connection.class, Statement.class},
             (proxy, method, arguments) -> method.getName().equals("createStatement") ? proxy : false);
 
@@ -39,7 +40,9 @@ class HousekeepingTest implements States<String, String, String> {
     private Instant published = now;
     private Instant deadline = Instant.MAX;
     private int waiting;
-    private int looks;
+    private int sweeps;
+    private int deadlinePolls;
+    private Duration extension = Duration.ZERO;
     private int claimable;
 
     private final Outbox outbox = new Outbox() {
@@ -54,13 +57,14 @@ class HousekeepingTest implements States<String, String, String> {
 
         @Override
         public Backlog backlog(Connection connection, int limit) {
-            looks++;
+            sweeps++;
             return new Backlog(waiting, null);
         }
     };
     private final Publishing publishing = new Publishing() {
         @Override
         public Instant lastAt(Connection transaction) {
+            deadlinePolls++;
             return published;
         }
 
@@ -70,11 +74,9 @@ class HousekeepingTest implements States<String, String, String> {
         }
     };
     private final Broker broker = new Broker();
-    private final Housekeeping<String, String> housekeeping = new Housekeeping<>(
-            new Database(work -> work.in(CONNECTION), null, outbox, null, publishing),
-            this,
-            broker,
-            Settings.read(OutboxConfiguration.class, (name, type) -> null));
+    private final Database database = new Database(work -> work.in(CONNECTION), null, outbox, null, publishing);
+    private final DeadlineWatch<String, String> deadlines = new DeadlineWatch<>(database, this, broker);
+    private final OutboxSweep sweep = new OutboxSweep(database.transactions(), outbox, broker, Settings.read(OutboxConfiguration.class, (name, type) -> null));
 
     /** Holds ten messages at a time. */
     private static final class Broker extends Outgoing {
@@ -100,56 +102,79 @@ class HousekeepingTest implements States<String, String, String> {
 
     @BeforeEach
     void itComesToRest() throws SQLException {
-        looksWithin(2);
+        pass(2);
     }
 
     @Test
-    void at_rest_it_looks_every_four_seconds_and_at_once_when_something_happens() throws SQLException {
-        assertThat(looksWithin(40)).isEqualTo(10);
-        housekeeping.decided();
-        assertThat(looksWithin(1)).isOne();
+    void at_rest_it_polls_every_four_seconds_and_at_once_when_something_happens() throws SQLException {
+        pass(40);
+        assertThat(List.of(sweeps, deadlinePolls)).containsOnly(10);
+        assertThat(extension).as("idle time that was taken for an outage").isZero();
+
+        deadlines.decided();
+        sweep.relay(List.of());
+
+        pass(1);
+        assertThat(List.of(sweeps, deadlinePolls)).containsOnly(1);
     }
 
     @Test
     void a_deadline_of_another_instance_ends_the_rest() throws SQLException {
         deadline = now.plusSeconds(60);
-        looksWithin(4);
-        assertThat(looksWithin(10)).isEqualTo(10);
+        pass(4);
+
+        pass(10);
+        assertThat(deadlinePolls).isEqualTo(10);
     }
 
     @Test
     void only_a_near_deadline_makes_a_batch_start_the_deadline_scan() {
-        housekeeping.decided(List.of(new Change<>(null, now.plusSeconds(30).toString())), now);
-        assertThat(housekeeping.expectsDeadlines()).isFalse();
-        housekeeping.decided(List.of(new Change<>(null, now.plusSeconds(1).toString())), now);
-        assertThat(housekeeping.expectsDeadlines()).isTrue();
+        deadlines.decided(List.of(new Change<>(null, now.plusSeconds(30).toString())), now);
+        assertThat(deadlines.expectsDeadlines()).isFalse();
+
+        deadlines.decided(List.of(new Change<>(null, now.plusSeconds(1).toString())), now);
+        assertThat(deadlines.expectsDeadlines()).isTrue();
+    }
+
+    @Test
+    void a_deadline_that_is_set_after_the_start_is_not_extended_by_the_downtime() throws SQLException {
+        now = published.plus(Duration.ofDays(7));
+
+        deadlines.countDowntime(now);
+        assertThat(extension).isEqualTo(Duration.ofDays(7));
+
+        pass(10);
+        assertThat(extension).isEqualTo(Duration.ofDays(7));
     }
 
     @Test
     void a_message_that_another_instance_left_behind_ends_the_rest() throws SQLException {
         waiting = 1;
-        looksWithin(4);
-        assertThat(looksWithin(10)).isEqualTo(10);
+        pass(4);
+
+        pass(10);
+        assertThat(sweeps).isEqualTo(10);
     }
 
     @Test
     void a_backlog_is_claimed_as_it_is_confirmed_while_the_clock_stands_still() throws Exception {
-        claimable = 50;
-        housekeeping.hurry();
-
+        waiting = claimable = 50;
+        now = now.plusSeconds(4);
         for (int round = 0; round < 5; round++) {
-            housekeeping.run(now);
+            sweep.runOnce(now);
             assertThat(broker.confirmAll()).as("confirmed in round %s", round).isEqualTo(10);
         }
     }
 
-    private int looksWithin(int seconds) throws SQLException {
-        looks = 0;
+    /** Counts the polls within so many seconds. */
+    private void pass(int seconds) throws SQLException {
+        sweeps = 0;
+        deadlinePolls = 0;
         for (int i = 0; i < 5 * seconds; i++) {
-            housekeeping.run(now);
+            sweep.runOnce(now);
+            deadlines.run(now);
             now = now.plusMillis(200);
         }
-        return looks;
     }
 
     @Override
@@ -164,7 +189,7 @@ class HousekeepingTest implements States<String, String, String> {
 
     @Override
     public void postpone(Connection transaction, Duration by) {
-        throw new AssertionError("rest was taken for an outage of " + by);
+        extension = extension.plus(by);
     }
 
     @Override

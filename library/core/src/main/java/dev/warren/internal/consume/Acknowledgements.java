@@ -1,4 +1,10 @@
-package dev.warren.messaging.handlers;
+package dev.warren.internal.consume;
+
+
+import dev.warren.messaging.broker.MessageSize;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -17,24 +23,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges deliveries that finish in any order. Those that finish within a few milliseconds share one frame, which
- * saves a quorum queue most of its log writes. Thread-safe.
+ * Acknowledges deliveries that finish in any order. Several share one frame, because a quorum queue writes each frame to
+ * its log on disk. After a crash, the inbox skips those that were finished but not acknowledged. Thread-safe.
  */
 final class Acknowledgements {
-
     private static final Logger log = LoggerFactory.getLogger(Acknowledgements.class);
-    private static final int DELAY_MILLIS = 5;
+    private static final Duration SOON = Duration.ofMillis(5);
+    private static final Duration LAZILY = Duration.ofMillis(300);
+
     /** Below this, a consumer would sit idle while its acknowledgements wait. */
     private static final int SMALL_PREFETCH = 64;
 
-    private final ScheduledExecutorService timer;
+    private final Background background;
     private final int prefetch;
     private final Map<Channel, Tags> channels = new ConcurrentHashMap<>();
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final Set<Duration> scheduled = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger unsent = new AtomicInteger();
 
-    Acknowledgements(ScheduledExecutorService timer, int prefetch) {
+    Acknowledgements(Background background, int prefetch) {
+        this.background = background;
         this.prefetch = prefetch;
-        this.timer = timer;
     }
 
     /**
@@ -53,12 +61,24 @@ final class Acknowledgements {
 
     /** @param acknowledged called once the acknowledgement is sent */
     void finish(Delivery delivery, Runnable acknowledged) {
+        finish(delivery, acknowledged, SOON);
+    }
+
+    /** The broker must never wait for an acknowledgement before it delivers more, and a large message holds back the next. */
+    void finishLazily(Delivery delivery) {
+        boolean isUrgent = unsent.incrementAndGet() >= prefetch / 8 || delivery.body().length > MessageSize.SMALL;
+        finish(delivery, () -> {}, isUrgent ? SOON : LAZILY);
+    }
+
+    private void finish(Delivery delivery, Runnable acknowledged, Duration delay) {
         Tags tags = channels.get(delivery.channel());
         if (tags != null) {
             tags.finish(delivery.tag(), acknowledged);
-            if (scheduled.compareAndSet(false, true)) {
-                var unused =
-                        timer.schedule(this::send, prefetch < SMALL_PREFETCH ? 0 : DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            if (scheduled.add(delay)) {
+                background.schedule(() -> {
+                    scheduled.remove(delay);
+                    send();
+                }, prefetch < SMALL_PREFETCH ? Duration.ZERO : delay);
             }
         }
     }
@@ -80,7 +100,7 @@ final class Acknowledgements {
 
     /** Sends what is finished. Synchronized, because the broker closes a channel that acknowledges a tag twice. */
     synchronized void send() {
-        scheduled.set(false);
+        unsent.set(0);
         channels.keySet().removeIf(channel -> !channel.isOpen());
         channels.forEach((channel, tags) -> {
             Finished finished = tags.takeFinished();
@@ -121,8 +141,9 @@ final class Acknowledgements {
         }
 
         synchronized void finish(long tag, Runnable acknowledged) {
-            open.remove(tag);
-            finished.put(tag, acknowledged);
+            if (open.remove(tag)) {
+                finished.put(tag, acknowledged);
+            }
         }
 
         synchronized Finished takeFinished() {

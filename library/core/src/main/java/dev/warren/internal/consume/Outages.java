@@ -1,4 +1,8 @@
-package dev.warren.messaging.handlers;
+package dev.warren.internal.consume;
+
+
+import org.apiguardian.api.API;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
@@ -15,51 +19,46 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets handler threads wait for the database, and knows why they wait. Thread-safe. */
-final class Outages {
+/** Lets threads that consume wait for the database, and knows why they wait. Thread-safe. */
+@API(status = INTERNAL)
+public final class Outages {
 
     private static final Logger log = LoggerFactory.getLogger(Outages.class);
 
     /** The message is left unacknowledged, because the service stops or the broker has it again. */
-    static final class AbandonedException extends Exception {
-        AbandonedException() {
+    public static final class AbandonedException extends Exception {
+        public AbandonedException() {
             super(null, null, false, false);
         }
     }
 
-    private final Environment environment;
-    private final CountDownLatch stopping;
+    private final ServiceContext context;
+    private final CountDownLatch stopping = new CountDownLatch(1);
     private final Map<Thread, String> waiting = new ConcurrentHashMap<>();
 
-    Outages(Environment environment, CountDownLatch stopping) {
-        this.environment = environment;
-        this.stopping = stopping;
+    Outages(ServiceContext context) {
+        this.context = context;
+    }
+
+    /** Ends all waits, now and from now on. */
+    public void stop() {
+        stopping.countDown();
     }
 
     @Nullable
-    String cause() {
+    public String cause() {
         return waiting.values().stream().findAny().orElse(null);
     }
 
     /** Commits work of the engine for a delivery, however many tries that takes. */
-    <T> T transact(Delivery delivery, Sql.Work<T> work) throws AbandonedException {
-        return retry(delivery, () -> environment.transact(work)).result();
-    }
-
-    /** The same for a handler's thread that does not hold one of its connections yet. */
-    <T> T transact(Delivery delivery, ConnectionBudget.Share connections, Sql.Work<T> work) throws AbandonedException {
-        connections.acquire();
-        try {
-            return transact(delivery, work);
-        } finally {
-            connections.release();
-        }
+    public <T> T transact(Delivery delivery, Sql.Work<T> work) throws AbandonedException {
+        return retry(delivery, () -> Availability.call(context.transactions(), work)).result();
     }
 
     /** Returns false at once if the database accepts writes; otherwise waits until it does and returns true. */
-    boolean awaitEnd(Delivery delivery) throws AbandonedException {
+    public boolean awaitEnd(Delivery delivery) throws AbandonedException {
         return retry(delivery, () -> {
-                    Availability.require(environment.transactions());
+                    Availability.require(context.transactions());
                     return true;
                 })
                 .waited();
@@ -86,22 +85,22 @@ final class Outages {
         }
     }
 
-    static Backoff newBackoff() {
+    public static Backoff newBackoff() {
         return new Backoff(Duration.ofMillis(20), Duration.ofSeconds(2));
     }
 
     private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
         String cause = Failures.describeOutage(failure);
         if (waiting.isEmpty()) {
-            log.warn("Handlers are waiting, because {}", cause);
+            log.warn("Messages are waiting, because {}", cause);
         }
         waiting.put(Thread.currentThread(), cause);
         pause(delivery, backoff);
     }
 
-    void pause(Delivery delivery, Backoff backoff) throws AbandonedException {
+    public void pause(Delivery delivery, Backoff backoff) throws AbandonedException {
         try {
-            if (stopping.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (context.machine().happens(stopping, backoff.next())) {
                 throw new AbandonedException();
             }
         } catch (InterruptedException e) {

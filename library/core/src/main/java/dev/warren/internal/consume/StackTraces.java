@@ -1,13 +1,18 @@
-package dev.warren.messaging.handlers;
+package dev.warren.internal.consume;
+
+
+import org.apiguardian.api.API;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.Failures;
 import java.util.ArrayList;
 import org.postgresql.util.PSQLException;
 
 /** Formats stack traces for the log and for dead letters: bounded in size, and without the values of SQL statements. */
-final class StackTraces {
+@API(status = INTERNAL)
+public final class StackTraces {
 
-    static final int LONGEST = 8_000;
+    public static final int LONGEST = 8_000;
     private static final int LONGEST_WRAPPER = 1_200;
     private static final int LONGEST_MESSAGE = 500;
     private static final int MOST_CAUSES = 4;
@@ -15,7 +20,7 @@ final class StackTraces {
     private StackTraces() {}
 
     /** The root cause gets most of the room, because it shows where the failure began. */
-    static String of(Throwable failure) {
+    public static String of(Throwable failure) {
         var causes = new ArrayList<>(Failures.causes(failure));
         while (causes.size() > MOST_CAUSES) {
             causes.remove(1);
@@ -29,7 +34,7 @@ final class StackTraces {
         return text.toString();
     }
 
-    static String of(Thread thread) {
+    public static String of(Thread thread) {
         return frames("Thread " + thread.getName(), thread.getStackTrace(), LONGEST);
     }
 

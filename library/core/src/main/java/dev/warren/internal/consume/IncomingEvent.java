@@ -1,0 +1,36 @@
+package dev.warren.internal.consume;
+
+
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.events.Heard;
+import dev.warren.messaging.events.Replays;
+import io.opentelemetry.api.trace.Span;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.apiguardian.api.API;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+
+/**
+ * A decoded delivery on its way to one route.
+ *
+ * @param span lasts from its arrival until it is settled
+ */
+@API(status = INTERNAL)
+public record IncomingEvent(
+        Route route, Delivery delivery, Heard event, UUID inboxId, Span span, BiConsumer<IncomingEvent, Outcome> settlement) {
+
+    /** Ends the delivery. Never blocks. */
+    public void settle(Outcome outcome) {
+        settlement.accept(this, outcome);
+    }
+
+    /** Its channel is closed, so the broker delivers the message again. */
+    public boolean isStale() {
+        return !delivery.channel().isOpen();
+    }
+
+    public boolean isReplay() {
+        return Replays.run(delivery.properties()).isPresent();
+    }
+}

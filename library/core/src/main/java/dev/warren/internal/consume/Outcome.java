@@ -1,0 +1,72 @@
+package dev.warren.internal.consume;
+
+
+import dev.warren.messaging.ContradictionException;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.MessageTooLargeException;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+
+/** What became of an event. Its route reports this after its transaction has ended. */
+@API(status = INTERNAL)
+public sealed interface Outcome {
+    Outcome CRASH_SUSPECT = new Failed(String.valueOf(Failure.CRASH_SUSPECT.reason()), null, Retries.NONE, false);
+
+    /** Nothing remains to be stored. */
+    enum Done implements Outcome {
+        HANDLED,
+        DUPLICATE,
+        /** Stored until its predecessor is handled. */
+        HELD,
+        REPLAY_IGNORED
+    }
+
+    /** The route is paused, so the event comes again without counting as an attempt. */
+    record Paused() implements Outcome {}
+
+    /**
+     * An attempt has failed.
+     *
+     * @param mayHaveCommitted whether the failure may have occurred after the commit
+     */
+    record Failed(String reason, @Nullable Throwable cause, Retries retries, boolean mayHaveCommitted)
+            implements Outcome {
+
+        /** For an exception that ended a transaction. */
+        public static Failed inTransaction(Throwable cause, Retries retries, boolean mayHaveCommitted) {
+            return new Failed(Failure.reasonOf(cause), cause, retries, mayHaveCommitted);
+        }
+
+        /** For an exception from code that has no side effects, such as a decoder or a decider. */
+        public static Failed thrown(Throwable cause, Retries retries) {
+            return new Failed(String.valueOf(Failure.of(cause).reason()), cause, retries, false);
+        }
+
+        /** A failure is retried unless no later attempt can succeed, or the retries exclude it. */
+        public Failure classified() {
+            if (cause == null) {
+                return new Failure(reason, retries);
+            }
+            boolean isPermanent = Failures.isAboutValues(cause)
+                    || cause instanceof UnreadableMessageException
+                    || cause instanceof MessageTooLargeException
+                    || Failures.causes(cause).stream().anyMatch(NonRetryableException.class::isInstance);
+            return isPermanent ? Failure.permanent(reason) : Failure.passing(reason).retried(retries, cause);
+        }
+
+        /** Null where the reason says it all. */
+        @SuppressWarnings("deprecation") // a decider's rejection is reported as this exception
+        @Nullable
+        String stackTrace() {
+            return cause == null || cause instanceof UnreadableMessageException || cause instanceof ContradictionException
+                    ? null
+                    : StackTraces.of(cause);
+        }
+    }
+}

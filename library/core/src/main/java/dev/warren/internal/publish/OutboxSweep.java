@@ -1,0 +1,217 @@
+package dev.warren.internal.publish;
+
+
+import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.Outgoing;
+import dev.warren.messaging.time.Machine;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.outbox.Outbox.Backlog;
+
+/**
+ * Deletes the outbox rows that the broker has confirmed, measures the backlog, and claims the rows that no instance has
+ * relayed. {@link #runOnce} is for one thread at a time; the other methods are thread-safe.
+ */
+@API(status = INTERNAL)
+public final class OutboxSweep {
+    private static final Logger log = LoggerFactory.getLogger(OutboxSweep.class);
+    private static final int MOST_CLAIMED = 1000;
+    private static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration TICK_WHILE_DRAINING = Duration.ofMillis(50);
+
+    private final Transactions transactions;
+    private final Outbox outbox;
+    private final Outgoing outgoing;
+    private final OutboxConfiguration settings;
+    private final PollSchedule polls = new PollSchedule();
+    private final List<UUID> confirmed = new ArrayList<>();
+    private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
+    private boolean publishing;
+    private boolean moreWaits;
+    private boolean failed;
+    private int claimLimit = MOST_CLAIMED;
+    private volatile Backlog backlog = new Backlog(0, null);
+    private volatile @Nullable String outage;
+
+    public OutboxSweep(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings) {
+        this.transactions = transactions;
+        this.outbox = outbox;
+        this.outgoing = outgoing;
+        this.settings = settings;
+    }
+
+    /** Takes over messages that are committed to the outbox. Never blocks. */
+    public void relay(List<Message> messages) {
+        polls.wake();
+        outgoing.offer(messages);
+    }
+
+    public Backlog backlog() {
+        return backlog;
+    }
+
+    public int capacity() {
+        return settings.capacity();
+    }
+
+    public boolean isFull() {
+        return backlog.messages() >= settings.capacity();
+    }
+
+    public boolean isIdle() {
+        return polls.isIdle();
+    }
+
+    /** Why the database cannot be used, or null. */
+    public @Nullable String outage() {
+        return outage;
+    }
+
+    public void measure(MeterRegistry meters, InstantSource clock) {
+        Gauge.builder("warren.outbox.pending", this, it -> it.backlog.messages())
+                .description("Messages in the outbox that are committed but not yet confirmed by the broker")
+                .register(meters);
+        Gauge.builder("warren.outbox.capacity", this, OutboxSweep::capacity)
+                .description("Number of pending outbox messages at which the service starts to reject commands")
+                .register(meters);
+        Gauge.builder("warren.outbox.oldest.age", () -> backlog.age(clock.instant()).toMillis() / 1000.0)
+                .description("Age of the oldest pending message in the outbox; 0 if there is none")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
+    /** Runs until {@link #stop}, and then until the outbox is empty, because a row that stays is published again. */
+    public void run(Machine machine) throws InterruptedException {
+        do {
+            runOnce(machine.now());
+        } while (!Waits.happens(stopBy, moreWaits ? TICK_WHILE_DRAINING : TICK));
+        var pause = new CountDownLatch(1);
+        do {
+            confirmed.addAll(outgoing.takeConfirmed());
+            attempt(this::deleteConfirmed);
+        } while (!failed && !outgoing.isIdle() && machine.now().isBefore(stopBy.join()) && !machine.happens(pause, TICK_WHILE_DRAINING));
+    }
+
+    /** @param deadline when the outbox is left as it is */
+    public void stop(Instant deadline) {
+        stopBy.complete(deadline);
+    }
+
+    /** Does what is due. A failure is reported, and the work is repeated a second later. */
+    public void runOnce(Instant now) {
+        boolean wasPublishing = publishing;
+        publishing = outgoing.isPublishing();
+        if (publishing && !wasPublishing) {
+            polls.hurry();
+        }
+        boolean isDue = polls.isDue(now);
+        if (failed && !isDue) {
+            return;
+        }
+        boolean isQuiet = !confirmed.addAll(outgoing.takeConfirmed());
+        // Otherwise the deletion shares the transaction of the next poll.
+        if (moreWaits || !outgoing.isHalfEmpty() || confirmed.size() >= MOST_CLAIMED || (isQuiet && !isDue)) {
+            attempt(this::deleteConfirmed);
+        }
+        // A backlog drains as fast as it is confirmed.
+        if (isDue || (publishing && moreWaits && outgoing.isHalfEmpty())) {
+            attempt(() -> poll(now, isDue));
+        }
+    }
+
+    private void deleteConfirmed() throws SQLException {
+        if (!confirmed.isEmpty()) {
+            transact(transaction -> true);
+        }
+    }
+
+    private void poll(Instant now, boolean measures) throws SQLException {
+        moreWaits = false;
+        int room = publishing ? Math.min(outgoing.room(), claimLimit) : 0;
+        List<Message> claimed = transact(transaction -> {
+            if (measures) {
+                boolean wasQuiet = polls.begin();
+                backlog = outbox.backlog(transaction, settings.capacity());
+                if (wasQuiet && publishing && backlog.messages() == 0) {
+                    polls.foundNothing();
+                }
+            }
+            return room == 0 || backlog.messages() == 0
+                    ? List.of()
+                    : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
+        });
+        claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
+        // Large ones are claimed as others have left, so there may be more of them.
+        moreWaits = room > 0 && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
+        outgoing.offer(claimed);
+    }
+
+    /** Each transaction first deletes the confirmed rows. */
+    private <T> T transact(Sql.Work<T> work) throws SQLException {
+        T result = Availability.callPipelined(transactions, transaction -> {
+            outbox.delete(transaction, List.copyOf(confirmed));
+            return work.in(transaction);
+        });
+        outgoing.forget(confirmed);
+        confirmed.clear();
+        failed = false;
+        if (outage != null) {
+            log.info("The database is available again, and the outbox is swept");
+            outage = null;
+        }
+        return result;
+    }
+
+    private interface Statements {
+        void run() throws SQLException;
+    }
+
+    private void attempt(Statements statements) {
+        try {
+            statements.run();
+        } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
+            failed = true;
+            polls.wake();
+            report(e);
+        }
+    }
+
+    private void report(Throwable failure) {
+        String before = outage;
+        outage = Availability.outage(transactions, failure).map(Failures::describeOutage).orElse(null);
+        if (outage != null) {
+            if (before == null) {
+                log.warn("The outbox is not swept until the database recovers: {}", outage);
+            }
+        } else if (Failures.isLostConnection(failure)) {
+            polls.hurry();
+        } else {
+            // The statement may have exceeded its time limit.
+            claimLimit = Math.max(1, claimLimit / 4);
+            log.error("The sweep of the outbox failed and will be retried with less work: {}", Failures.reason(failure));
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.warren.messaging.batch;
+
+import dev.warren.internal.consume.Outcome;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import dev.warren.messaging.time.Machine;
+import dev.warren.messaging.tracing.Tracing;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+/** Commits a batch, and finds out which input is at fault if that fails. Only on the decider's thread. */
+final class BatchExecution<I, S> {
+    private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
+
+    private static final int TRIES = 5;
+
+    /** How often an input is tried alone, while the database is available, before a lost connection is its own fault. */
+    private static final int TRIES_WHILE_AVAILABLE = 3;
+
+    /** After a fail-over a pool may hold many read-only connections, and each try discards one. */
+    private static final int TRIES_WHILE_READ_ONLY = 50;
+
+    private final BatchTransaction<?, S, I, ?> transaction;
+    private final Intake<I, S> intake;
+    private final DeadlineWatch<S, I> watch;
+    private final Deadlines<I, S> deadlines;
+    private final Outcomes<I, S> outcomes;
+    private final Machine machine;
+    private final int batchSize;
+    private final CountDownLatch stopping;
+    private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+
+    BatchExecution(BatchTransaction<?, S, I, ?> transaction, Intake<I, S> intake, int batchSize, CountDownLatch stopping) {
+        this.transaction = transaction;
+        this.intake = intake;
+        this.watch = transaction.watch();
+        this.deadlines = transaction.deadlines();
+        this.outcomes = transaction.outcomes();
+        this.machine = transaction.machine();
+        this.batchSize = batchSize;
+        this.stopping = stopping;
+    }
+
+    /**
+     * Sees to it that a batch is finished whatever it meets: as a whole if that goes, otherwise one by one, until every arrival is handled, parked
+     * or refused. Waits for the database as long as that takes.
+     */
+    void finish(List<Arrival<I, S>> batch) throws InterruptedException {
+        finishTogether(batch.stream()
+                .filter(arrival -> !BatchTransaction.isSuspect(arrival))
+                .toList());
+        finishOneByOne(batch.stream().filter(BatchTransaction::isSuspect).toList());
+    }
+
+    private void finishTogether(List<Arrival<I, S>> arrivals) throws InterruptedException {
+        var batch = arrivals;
+        boolean due = watch.expectsDeadlines() && deadlines.areDue(machine.now());
+        int tries = 0;
+        int lostConnections = 0;
+        while (true) {
+            try {
+                // One time for both: where a clock is set forward, deadlines are moved before any can pass.
+                Instant now = machine.now();
+                watch.run(now);
+                transaction.commit(batch, due ? room(batch) : 0, now);
+                recovered();
+                return;
+            } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+                var kind = Failures.of(e);
+                if (kind == Failures.OUTAGE) {
+                    boolean outage = pauseIfOutage(e);
+                    if (outage || Failures.isLostConnection(e)) {
+                        // The commit may have succeeded, and no inbox keeps a command from being applied twice.
+                        batch = batch.stream()
+                                .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
+                                .toList();
+                        if (outage || ++lostConnections == 1) {
+                            continue;
+                        }
+                    }
+                    kind = Failures.REJECTED;
+                }
+                if (kind != Failures.REJECTED) {
+                    outcomes.meters.collisions.increment();
+                }
+                if (kind == Failures.REJECTED || ++tries == TRIES) {
+                    log.warn(
+                            "A batch of {} inputs failed, so each input is retried separately: {}",
+                            batch.size(),
+                            Failures.reason(e));
+                    finishOneByOne(batch);
+                    finishDeadlines(due ? room(batch) : 0);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** So that no arrival is blamed for its neighbour, nor for a deadline. */
+    private void finishOneByOne(List<Arrival<I, S>> arrivals) throws InterruptedException {
+        for (var arrival : arrivals) {
+            finishAlone(arrival);
+        }
+    }
+
+    private void finishDeadlines(int room) throws InterruptedException {
+        try {
+            if (room > 0) {
+                finishOneByOne(transaction.database().run(connection -> deadlines.find(connection, machine.now(), room)));
+            }
+        } catch (SQLException | RuntimeException e) {
+            log.error("Could not query the database for expired deadlines: {}", Failures.reason(e));
+        }
+    }
+
+    private void finishAlone(Arrival<I, S> arrival) throws InterruptedException {
+        boolean isCounted = false;
+        int taken = 0;
+        int failedWhileAvailable = 0;
+        while (true) {
+            try {
+                if (!isCounted && !transaction.mayBeTried(arrival, machine.now())) {
+                    ((Arrival.Event<I, S>) arrival).incoming().settle(Outcome.CRASH_SUSPECT);
+                    return;
+                }
+                isCounted = true;
+                transaction.commit(List.of(arrival), 0, machine.now());
+                transaction.clear(arrival);
+                recovered();
+                return;
+            } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+                var kind = Failures.of(e);
+                if (kind == Failures.OUTAGE) {
+                    failedWhileAvailable = pauseIfOutage(e) ? 0 : failedWhileAvailable + 1;
+                    if (isRefused(arrival, e)) {
+                        return;
+                    }
+                    if (failedWhileAvailable < triesWhileAvailable(arrival, e)) {
+                        continue;
+                    }
+                    failedWhileAvailable = 0;
+                    kind = Failures.REJECTED;
+                }
+                if (kind == Failures.COLLISION) {
+                    outcomes.meters.collisions.increment();
+                    pause();
+                } else if (kind == Failures.REJECTED || ++taken >= TRIES) {
+                    giveUp(arrival, e);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The result of an effect has no retry queue, so it gets further tries here after a time-out too. */
+    private static int triesWhileAvailable(Arrival<?, ?> arrival, Throwable failure) {
+        if (Failures.isReadOnly(failure)) {
+            return TRIES_WHILE_READ_ONLY;
+        }
+        return Failures.isLostConnection(failure) || arrival instanceof Arrival.Result ? TRIES_WHILE_AVAILABLE : 1;
+    }
+
+    /** Ends an arrival that fails even alone. */
+    private void giveUp(Arrival<I, S> arrival, Throwable cause) {
+        switch (arrival) {
+            case Arrival.Event<I, S> event -> {
+                // After a timeout nothing is committed, and the inbox row may be what is locked.
+                boolean mayHaveCommitted = !Failures.isAmbiguous(cause) || Failures.isLostConnection(cause);
+                Retries retries = transaction.service().decider().retries(event.input());
+                event.incoming().settle(Outcome.Failed.inTransaction(cause, retries, mayHaveCommitted));
+                transaction.clear(event);
+            }
+            case Arrival.Command<I, S> command ->
+                outcomes.fail(command, cause instanceof Exception e ? e : new IllegalStateException(Failure.reasonOf(cause), cause));
+            case Arrival.Result<I, S> result -> report(result, cause);
+            case Arrival.Due<I, S> due -> {
+                report(due, cause);
+                deadlines.passOver(due.input(), machine.now());
+            }
+        }
+    }
+
+    private static void report(Arrival<?, ?> arrival, Throwable cause) {
+        log.error("Input {} {}", arrival.name(), Failure.reasonOf(cause));
+        Tracing.fail(arrival.span(), cause.getClass().getSimpleName());
+    }
+
+    /** Only a batch that is not full has room for deadlines: a backlog is worked off before anything is given up. */
+    private int room(List<Arrival<I, S>> batch) {
+        return watch.deadlinesRun() ? batchSize - batch.size() : 0;
+    }
+
+    /** Returns false at once if the database is available in spite of the failure. */
+    private boolean pauseIfOutage(Throwable failure) throws InterruptedException {
+        Throwable cause = transaction.database().outage(failure).orElse(null);
+        if (cause == null) {
+            return false;
+        }
+        String diagnosis = Failures.describeOutage(cause);
+        if (intake.trouble() == null) {
+            log.warn("Consuming is paused and commands are rejected until the database recovers: {}", diagnosis);
+        }
+        intake.closeForOutage(diagnosis, cause);
+        intake.forgetStale();
+        watch.suspend();
+        pause();
+        return true;
+    }
+
+    private boolean isRefused(Arrival<I, S> arrival, Throwable cause) {
+        if (arrival instanceof Arrival.Command<I, S> command) {
+            String reason = intake.trouble() == null
+                    ? "the database did not complete the transaction"
+                    : "the database is unavailable";
+            intake.refuse(command, reason, cause);
+            return true;
+        }
+        return false;
+    }
+
+    void pause() throws InterruptedException {
+        if (machine.happens(stopping, backoff.next())) {
+            throw new InterruptedException("The service stopped before the batch was finished");
+        }
+    }
+
+    private void recovered() {
+        backoff.reset();
+        if (intake.trouble() != null) {
+            log.info("The database is available again; consuming resumes and commands are accepted");
+            intake.open();
+        }
+    }
+}

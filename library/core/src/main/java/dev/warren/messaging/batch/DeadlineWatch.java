@@ -1,0 +1,170 @@
+package dev.warren.messaging.batch;
+
+import dev.warren.internal.publish.PollSchedule;
+import dev.warren.messaging.States;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.outbox.Outgoing;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+/**
+ * Finds out whether a deadline is near, and extends the deadlines by the time in which the service could not publish. It
+ * runs on the decider's thread, between batches.
+ */
+final class DeadlineWatch<S, I> {
+    private static final Logger log = LoggerFactory.getLogger(DeadlineWatch.class);
+
+    /** Shorter gaps are pauses of the machine, not outages. */
+    private static final Duration SHORTEST_OUTAGE = Duration.ofSeconds(5);
+
+    /** After extending the deadlines has timed out, it is not tried again for this long, counted from its start. */
+    private static final Duration EXTENSION_PAUSE = Duration.ofSeconds(40);
+
+    private static final int MOST_OVERDUE_COUNTED = 1000;
+
+    /** Until the next poll, and a second more. */
+    private static final Duration NEAR = Duration.ofSeconds(2);
+
+    /** A service with a deadline nearer than this is not idle. */
+    private static final Duration FAR = Duration.ofMinutes(10);
+
+    private final Database database;
+    private final States<?, S, I> states;
+    private final Outgoing outgoing;
+    private final PollSchedule polls = new PollSchedule();
+    private boolean publishing;
+    private boolean outageCounted;
+    private @Nullable Instant failedAt;
+    private volatile boolean deadlinesExpected = true;
+    private volatile int overdue;
+
+    DeadlineWatch(Database database, States<?, S, I> states, Outgoing outgoing) {
+        this.database = database;
+        this.states = states;
+        this.outgoing = outgoing;
+    }
+
+    /** The number of deadlines that have expired and are not decided yet; from any thread. */
+    int overdue() {
+        return overdue;
+    }
+
+    /** Deadlines may expire only while messages go out, and only after they were extended by the time they did not. */
+    boolean deadlinesRun() {
+        return outgoing.isPublishing() && outageCounted;
+    }
+
+    /** Whether a deadline may expire before the next poll. */
+    boolean expectsDeadlines() {
+        return deadlinesExpected;
+    }
+
+    /** To be called when a deadline may have been set outside a batch; from any thread. */
+    void decided() {
+        deadlinesExpected = true;
+        polls.wake();
+    }
+
+    /** To be called after a batch. The next poll finds the deadlines that are not near. */
+    void decided(List<States.Change<S>> changes, Instant now) {
+        polls.wake();
+        Instant near = now.plus(NEAR);
+        if (changes.stream().anyMatch(it -> it.after() != null && states.hasDeadlineBefore(it.after(), near))) {
+            deadlinesExpected = true;
+        }
+    }
+
+    /** From any thread. */
+    boolean isIdle() {
+        return polls.isIdle();
+    }
+
+    /** Lets no deadline expire until the outage is counted, and makes the next {@link #run} query the database. */
+    void suspend() {
+        outageCounted = false;
+        polls.hurry();
+    }
+
+    /**
+     * Extends the stored deadlines by the time in which no instance was running. To be called before the first input,
+     * whose deadline would otherwise be extended by that time as well.
+     */
+    void countDowntime(Instant now) {
+        try {
+            database.run(states, transaction -> extend(transaction, now));
+        } catch (SQLException | RuntimeException e) {
+            log.warn("Deadlines could not be extended by the downtime yet: {}", Failures.reason(e));
+        }
+    }
+
+    /**
+     * Polls if that is due.
+     *
+     * @throws SQLException if the database is unavailable or the connection was lost
+     */
+    void run(Instant now) throws SQLException {
+        boolean wasPublishing = publishing;
+        publishing = outgoing.isPublishing();
+        outageCounted &= publishing;
+        if (publishing && !wasPublishing) {
+            polls.hurry();
+        }
+        if (!polls.isDue(now)) {
+            return;
+        }
+        boolean isExtending = publishing && (failedAt == null || Duration.between(failedAt, now).abs().compareTo(EXTENSION_PAUSE) >= 0);
+        try {
+            database.run(states, transaction -> poll(transaction, now, isExtending));
+            outageCounted |= isExtending;
+        } catch (SQLException | RuntimeException e) {
+            if (Failures.of(e) == Failures.OUTAGE) {
+                outageCounted = false;
+                if (Failures.isLostConnection(e) || database.outage(e).isPresent()) {
+                    polls.hurry();
+                    throw e;
+                }
+                failedAt = isExtending ? now : failedAt;
+            }
+            log.error("The periodic check of deadlines failed and will be retried: {}", Failures.reason(e), e instanceof SQLException ? null : e);
+        }
+    }
+
+    private boolean poll(Connection transaction, Instant now, boolean isExtending) throws SQLException {
+        if (isExtending) {
+            extend(transaction, now);
+        } else {
+            // States without deadlines run no statement, and the loop relies on this poll to see that an outage has ended.
+            database.publishing().lastAt(transaction);
+        }
+        boolean isIdle = polls.begin() && publishing && states.due(transaction, now.plus(FAR), 1).isEmpty();
+        if (isIdle) {
+            polls.foundNothing();
+        }
+        deadlinesExpected = !isIdle && !states.due(transaction, now.plus(NEAR), 1).isEmpty();
+        overdue = deadlinesExpected ? states.due(transaction, now, MOST_OVERDUE_COUNTED).size() : 0;
+        return isIdle;
+    }
+
+    /**
+     * Several instances share the row, so each extends the deadlines only by what no other has counted. A time that is far
+     * ahead was written before the clock was set back, and would hide outages for as long.
+     */
+    private Duration extend(Connection transaction, Instant now) throws SQLException {
+        var gap = Duration.between(database.publishing().lastAt(transaction), now);
+        if (gap.compareTo(SHORTEST_OUTAGE) > 0) {
+            log.info("The service could not publish for {}, so its open deadlines are extended by that duration", gap);
+            states.postpone(transaction, gap);
+        }
+        if (gap.isPositive() || gap.negated().compareTo(SHORTEST_OUTAGE) > 0) {
+            database.publishing().at(transaction, now);
+        }
+        return gap;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.warren.messaging.batch;
+
+import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.consume.Route;
+import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.effects.EffectRunner;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.time.Machine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import dev.warren.messaging.batch.ServiceRuntime.Service;
+
+/**
+ * The decider's thread. It takes whatever has arrived, up to a limit, and decides about it in one transaction.
+ *
+ * <p>While the database is unavailable, events wait unacknowledged and commands are refused at once. While the dependency
+ * of the effects is down, events wait as well, but commands, results and deadlines continue.
+ */
+final class DeciderLoop<K extends Comparable<K>, S, I, F> {
+    private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
+
+    /** How long the loop waits for arrivals before it checks for deadlines. */
+    private static final Duration TICK = Duration.ofMillis(200);
+
+    private static final Duration LONGEST_REST = Duration.ofMillis(50);
+
+    /** On a saturated machine, the loop works for a third of the time at most, unless batches are full. */
+    private static final int REST = 2;
+
+    /** Smaller batches show that the service keeps up, so a pause would only add latency. */
+    private static final int SMALLEST_BEFORE_REST = 8;
+
+    private final Machine machine;
+    private final int batchSize;
+    private final BatchTransaction<K, S, I, F> transaction;
+    private final BatchExecution<I, S> execution;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final Queue<Runnable> dryRuns = new ConcurrentLinkedQueue<>();
+    private final Executor betweenBatches = dryRuns::add;
+    final Intake<I, S> intake;
+    final DeadlineWatch<S, I> deadlines;
+    final Optional<EffectRunner<I, F>> effects;
+
+    /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
+    DeciderLoop(Service<?, K, S, I, F> service, MessagingConfiguration configuration, BatchLoop.Surroundings surroundings, OutboxSweep outbox, MessageMeters meters) {
+        machine = surroundings.machine();
+        batchSize = configuration.batchSize();
+        var messages = new EventMessages<>(service.participant(), service.contract().publishing(configuration.versions()), configuration.encoding());
+        var outcomes = new Outcomes<I, S>(meters, machine.answerThreads());
+        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), surroundings.outgoing());
+        intake = new Intake<>(surroundings.outgoing(), outbox, outcomes, machine, batchSize);
+        effects = service.effects().map(performer -> new EffectRunner<>(performer, configuration, machine, surroundings.meters(),
+                (result, trace) -> intake.add(new Arrival.Result<>(result, machine.tracing().deciding(result, trace)))));
+        var due = new Deadlines<I, S>(service.states(), configuration.deadlineInterval(), machine.tracing());
+        transaction = new BatchTransaction<>(service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);
+        execution = new BatchExecution<>(transaction, intake, batchSize, stopping);
+    }
+
+    Route route(Recipient recipient, String queue) {
+        return new DeciderRoute<>(recipient, queue, transaction, intake, betweenBatches);
+    }
+
+    /** Runs until it is stopped and has finished what it took. */
+    void run() throws InterruptedException {
+        try {
+            while (stopping.getCount() > 0 || !intake.isEmpty()) {
+                round(TICK);
+                Optional.ofNullable(dryRuns.poll()).ifPresent(Runnable::run);
+            }
+        } finally {
+            intake.close("the service is stopping", null);
+        }
+    }
+
+    /** Takes no more commands, waits for running effects, and then has the loop finish what has arrived. */
+    void stop(Duration effectsLimit) throws InterruptedException {
+        intake.stop();
+        if (effects.isPresent()) {
+            effects.get().close(effectsLimit);
+        }
+        stopping.countDown();
+    }
+
+    /**
+     * Decides about one batch. Blocks for as long as the database is unavailable.
+     *
+     * @param wait for the first arrival; after it the batch may be empty, and then only deadlines are checked
+     * @throws InterruptedException if the service stops before the batch is finished; the broker has it again
+     */
+    void round(Duration wait) throws InterruptedException {
+        var batch = intake.take(batchSize, wait, takesDeliveries());
+        Instant begun = machine.clock().instant();
+        boolean finished = false;
+        try {
+            execution.finish(batch);
+            finished = true;
+        } catch (RuntimeException | Error e) {
+            // This is the only thread that decides, so it continues whatever the failure was.
+            log.error("A batch of {} inputs failed unexpectedly; the broker will redeliver its messages", batch.size(), e);
+            execution.pause();
+            return;
+        } finally {
+            if (!finished) {
+                intake.giveBack(batch);
+            }
+        }
+        var rest = rest(
+                batch.size(), batchSize, Duration.between(begun, machine.clock().instant()));
+        if (rest.isPositive() && machine.isSaturated()) {
+            machine.happens(stopping, rest);
+        }
+    }
+
+    /**
+     * How long to pause after a batch if the processors are saturated. Larger batches cost less CPU time per input. After
+     * a full batch, the next one is probably full already.
+     */
+    static Duration rest(int handled, int most, Duration took) {
+        boolean isWorthIt = handled >= SMALLEST_BEFORE_REST && handled < most && took.isPositive();
+        var rest = isWorthIt ? took.multipliedBy(REST) : Duration.ZERO;
+        return rest.compareTo(LONGEST_REST) < 0 ? rest : LONGEST_REST;
+    }
+
+    /** Deliveries ask for effects: while those cannot be performed, they wait in the queue and not in memory. */
+    private boolean takesDeliveries() {
+        effects.ifPresent(EffectRunner::startWaiting);
+        return effects.map(EffectRunner::hasRoom).orElse(true);
+    }
+}

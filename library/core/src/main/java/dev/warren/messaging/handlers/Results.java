@@ -1,0 +1,33 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.consume.Outcome;
+import dev.warren.messaging.events.Message;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+
+/** Reports what became of tasks: to the relay, the meters and the log, and as their {@link Outcome}. Thread-safe. */
+record Results(Environment environment, MessageMeters meters, Monitor monitor) {
+    private static final Logger log = LoggerFactory.getLogger(Handlers.class);
+
+    /** Hands over what a committed transaction has put into the outbox. */
+    void committed(int tasks, List<Message> published, List<Message> released) {
+        meters.batchSize.record(tasks);
+        environment.relay().accept(released);
+        environment.relayIfCommitted().accept(published);
+    }
+
+    void finish(Task task, Outcome.Done outcome) {
+        task.incoming().settle(outcome);
+        if (outcome == Outcome.Done.HANDLED) {
+            log.info("{} handled by {}", task.event().type(), task.handler().recipient(environment.service()).label());
+        }
+    }
+
+    void fail(Task task, Throwable thrown, boolean mayHaveCommitted) {
+        monitor.countFailure(task);
+        task.incoming().settle(Outcome.Failed.inTransaction(thrown, task.handler().retries(), mayHaveCommitted));
+    }
+}
