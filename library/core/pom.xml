@@ -161,6 +161,32 @@
 
     <profiles>
         <profile>
+            <!-- The formatter checks both source folders. -->
+            <id>format</id>
+            <activation>
+                <jdk>[21,)</jdk>
+                <property>
+                    <name>!library</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <configuration>
+                            <java>
+                                <includes>
+                                    <include>src/*/java/**/*.java</include>
+                                    <include>src/main/deprecated/**/*.java</include>
+                                </includes>
+                            </java>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The full test run repeats the tests of frames and TLS with the oldest supported client, which is Spring Boot 3.5's. -->
             <id>examples</id>
             <build>

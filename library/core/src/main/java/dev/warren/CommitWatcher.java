@@ -109,8 +109,8 @@ final class CommitWatcher implements AutoCloseable {
         }
         try {
             var ids = open.stream().map(it -> it.message().id()).toList();
-            var there = new HashSet<>(
-                    Sql.select(database, "select id from /*warren.*/outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
+            var there = new HashSet<>(Sql.select(
+                    database, "select id from /*warren.*/outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
             if (open.stream()
                     .anyMatch(
                             it -> it.mayBeOpen() && there.contains(it.message().id()))) {

@@ -60,9 +60,9 @@ public final class ContractServiceBuilder {
     }
 
     private <I, S> Saga<I, S> start(Supplier<Commands<I, S>> serve) {
-        var warren = new Warren(service, engine, false);
-        var saga = new Saga<>(warren, serve.get());
-        warren.answerRequests();
+        var parts = new ServiceParts(service, engine, false);
+        var saga = new Saga<>(new Warren(parts), serve.get());
+        parts.answerRequests();
         return saga;
     }
 }

@@ -1,10 +1,8 @@
 package dev.warren;
 
-
-import dev.warren.internal.schema.Schema;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.warren.Repeats.Repeat;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
@@ -154,8 +152,7 @@ final class Description {
      *
      * @throws IllegalArgumentException if two handlers have the same name but differ in how they run
      */
-    List<HandlerDefinition> handlers(
-            Schema schema, Function<Invocation, Warren.Transaction> transactions) {
+    List<HandlerDefinition> handlers(Schema schema, Function<Invocation, Warren.Transaction> transactions) {
         var ofApplication = handlers.stream()
                 .flatMap(handler -> consumed.stream()
                         .filter(event -> upcast(event).equals(handler.event()))
@@ -203,7 +200,8 @@ final class Description {
         Events events = events();
         HandlerDefinition.Body body = call -> {
             UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
-            new Erasures(privacy).erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
+            new Erasures(privacy)
+                    .erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
             handler.body().call(call);
         };
         return new HandlerDefinition(

@@ -128,7 +128,8 @@ public final class HeldEvents {
                     it -> Sql.update(it, insert, names, clock.instant().truncatedTo(ChronoUnit.MILLIS)));
         }
         if (!types.containsAll(before)) {
-            Sql.transact(database, it -> Sql.update(it, "delete from /*warren.*/ordered_types where type <> all(?)", names));
+            Sql.transact(
+                    database, it -> Sql.update(it, "delete from /*warren.*/ordered_types where type <> all(?)", names));
             for (var wait : waits(Integer.MAX_VALUE)) {
                 release(wait.recipient(), wait.awaited().event());
             }

@@ -5,12 +5,14 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MetricsCollector;
 import com.rabbitmq.client.NoOpMetricsCollector;
+import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -25,6 +27,8 @@ final class OpenDeliveries implements MetricsCollector {
     private final MetricsCollector next;
     private final Map<Channel, Consumers> channels = new ConcurrentHashMap<>();
     private final LongAdder received = new LongAdder();
+
+    private volatile int waiters;
 
     private OpenDeliveries(MetricsCollector next) {
         this.next = next;
@@ -44,6 +48,29 @@ final class OpenDeliveries implements MetricsCollector {
     int count() {
         channels.keySet().removeIf(channel -> !channel.isOpen());
         return channels.values().stream().mapToInt(it -> it.tags().size()).sum();
+    }
+
+    /** Blocks until no delivery is open, or the timeout expires. */
+    synchronized void awaitNone(Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        waiters++;
+        try {
+            for (long left = timeout.toNanos();
+                    left > 0 && count() > 0;
+                    left = timeout.toNanos() - (System.nanoTime() - began)) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } finally {
+            waiters--;
+        }
+    }
+
+    private void notifyWaiters() {
+        if (waiters > 0) {
+            synchronized (this) {
+                notifyAll();
+            }
+        }
     }
 
     /** Returns how many messages that need an acknowledgement have arrived so far. */
@@ -85,6 +112,7 @@ final class OpenDeliveries implements MetricsCollector {
                     .tags()
                     .subSet(multiple ? 0 : deliveryTag, true, deliveryTag, true)
                     .clear();
+            notifyWaiters();
         }
     }
 
@@ -121,6 +149,7 @@ final class OpenDeliveries implements MetricsCollector {
     @Override
     public void closeChannel(Channel channel) {
         channels.remove(channel);
+        notifyWaiters();
         next.closeChannel(channel);
     }
 
@@ -131,6 +160,7 @@ final class OpenDeliveries implements MetricsCollector {
 
     @Override
     public void closeConnection(Connection connection) {
+        notifyWaiters();
         next.closeConnection(connection);
     }
 

@@ -23,7 +23,8 @@ import java.util.concurrent.TimeoutException;
 record PendingWork(Participant service, Messaging.Infrastructure infrastructure, OpenDeliveries deliveries) {
 
     /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
-    private static final String OUTBOX = "select count(*) as messages from /*warren.*/outbox where said_at <= ? or exchange = ?";
+    private static final String OUTBOX =
+            "select count(*) as messages from /*warren.*/outbox where said_at <= ? or exchange = ?";
 
     /** A message that the broker is moving between two places is in neither, so one look is not enough. */
     private static final int QUIET_LOOKS = 3;
@@ -57,6 +58,8 @@ record PendingWork(Participant service, Messaging.Infrastructure infrastructure,
         long received = deliveries.received();
         int quiet = 0;
         while (quiet < QUIET_LOOKS) {
+            deliveries.awaitNone(timeout.minusNanos(System.nanoTime() - began));
+            // Neither the broker nor the database notifies a client when a queue or the outbox is empty.
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             List<String> pending = find(channel);
             long before = received;

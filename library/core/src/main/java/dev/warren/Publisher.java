@@ -1,8 +1,8 @@
 package dev.warren;
 
-import dev.warren.internal.schema.Schema;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.PublishInterceptor;
@@ -122,7 +122,8 @@ final class Publisher {
                 trace(cause),
                 intercepted(event, headers));
         if (ordered.contains(event.getClass())) {
-            message = Predecessors.name(schema.on(transaction), contract.subject().apply(event), message, now);
+            message =
+                    Predecessors.name(schema.on(transaction), contract.subject().apply(event), message, now);
         }
         store(transaction, message, said, cause);
     }
@@ -139,7 +140,8 @@ final class Publisher {
     private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Invocation cause)
             throws SQLException {
         var erased = messages.erased(message.properties().getType(), event.event());
-        new Erasures(contract.privacy()).erase(schema.on(transaction), erased.stream().toList(), event.at());
+        new Erasures(contract.privacy())
+                .erase(schema.on(transaction), erased.stream().toList(), event.at());
         ReportedTransaction report = reported.get(Schema.unwrap(transaction));
         if (report != null) {
             report.insert(message, event.at());

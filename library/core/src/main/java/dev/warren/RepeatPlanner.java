@@ -1,10 +1,10 @@
 package dev.warren;
 
+import static dev.warren.Repeat.GENERATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import dev.warren.RepeatRows.Pending;
-import dev.warren.Repeats.Repeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,9 +28,6 @@ final class RepeatPlanner {
 
     /** How long before an occurrence the outbox is checked for duplicates, and a withdrawn row is stored again. */
     private static final Duration LAST_CHECK = Duration.ofSeconds(2);
-
-    /** Separates type and number in a generated name. Other names must not contain it. */
-    static final String GENERATED = "#";
 
     /** The next occurrence of the recurring event that is declared at a position. */
     record Next(int position, String name, Instant due, String type, Object event) {}

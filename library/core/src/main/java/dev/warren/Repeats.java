@@ -13,8 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,33 +29,6 @@ final class Repeats implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-    /**
-     * A recurring event as the application declares it.
-     *
-     * @param name null if it is to be generated from the event's type
-     * @param event creates the event for a time of the schedule
-     */
-    record Repeat(@Nullable String name, Schedule schedule, Function<Instant, ?> event) {
-
-        Repeat(UnaryOperator<Instant> next, Function<Instant, ?> event) {
-            this(null, new Schedule(next), event);
-        }
-
-        /** @throws IllegalArgumentException if the name is invalid, or one of the others has it */
-        static Repeat named(String name, UnaryOperator<Instant> next, Function<Instant, ?> event, List<Repeat> others) {
-            if (name == null || name.isBlank() || name.length() > 100 || name.contains(RepeatPlanner.GENERATED)) {
-                throw new IllegalArgumentException(
-                        "The name of a recurring event must have 1 to 100 characters and no '#', but was \"%s\"; use a name such as \"daily-billing\""
-                                .formatted(name));
-            }
-            if (others.stream().anyMatch(it -> name.equals(it.name()))) {
-                throw new IllegalArgumentException(
-                        "Two recurring events are named \"%s\"; give each a different name".formatted(name));
-            }
-            return new Repeat(name, new Schedule(next), event);
-        }
-    }
 
     private record Checked(Plan plan, Instant at) {}
 

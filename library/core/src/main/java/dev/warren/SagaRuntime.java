@@ -1,14 +1,10 @@
 package dev.warren;
 
-
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
-import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.handlers.NoDecider;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
@@ -20,7 +16,6 @@ import dev.warren.saga.store.StoredSaga;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -53,7 +48,9 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         if (service.sagas.isEmpty()) {
             messaging.start(service.participant(), service.contract(), handlers);
         } else {
-            messaging.start(new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)), handlers);
+            messaging.start(
+                    new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
+                    handlers);
         }
         return messaging;
     }

@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.database.Sql;
@@ -185,14 +185,17 @@ public final class Sagas {
     }
 
     <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return transactions().start(inSchema(transaction), transactions().engine().command(saga.name(), saga.start(data)));
+        return transactions()
+                .start(inSchema(transaction), transactions().engine().command(saga.name(), saga.start(data)));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {
         requireText("reason", reason);
         SagaKey instance = key(saga.name(), key);
         return transactions()
-                .apply(inSchema(transaction), new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
+                .apply(
+                        inSchema(transaction),
+                        new Command.SagaCommand(instance, new SagaInput.Cancel(instance.key(), reason)));
     }
 
     private SagaKey key(String saga, Object key) {

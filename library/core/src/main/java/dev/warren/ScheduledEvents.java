@@ -32,7 +32,8 @@ public final class ScheduledEvents {
             where said_at > ? and %s = ? and claimed_at >= ? and (claimed_at, id) > (?, ?)
             order by claimed_at, id limit ?""".formatted(KIND);
 
-    private static final String CANCEL = "delete from /*warren.*/outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
+    private static final String CANCEL =
+            "delete from /*warren.*/outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
 
     public enum Kind {
         DELAYED,

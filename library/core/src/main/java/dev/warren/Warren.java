@@ -1,20 +1,14 @@
 package dev.warren;
 
-
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.Message;
-import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.registry.Registry;
@@ -25,14 +19,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -59,77 +49,14 @@ import org.jspecify.annotations.Nullable;
 @API(status = STABLE)
 public final class Warren implements AutoCloseable {
 
+    private final ServiceParts parts;
     private final Messaging messaging;
-    private final boolean ownsEngine;
-    private final CommitWatcher commits;
     private final Publisher publisher;
-    private final SagaRuntime sagas;
-    private final List<HandlerDefinition> definitions;
-    private final Repeats repeats;
-    private final OpenDeliveries deliveries;
 
-    private final Description service;
-    private final Messaging.Infrastructure infrastructure;
-    private @Nullable Requests requests;
-    private volatile @Nullable Operations operations;
-
-    /** @param ownsEngine false if a framework has created the engine and closes it */
-    Warren(Description service, Messaging messaging, boolean ownsEngine) {
-        this.service = service;
-        this.messaging = messaging;
-        this.ownsEngine = ownsEngine;
-        infrastructure = messaging.infrastructure();
-        deliveries = OpenDeliveries.of(infrastructure.broker());
-        Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var configuration = messaging.configuration();
-        var messages = new EventMessages<>(
-                service.participant(), service.contract(configuration.versions()), configuration.encoding());
-        commits = new CommitWatcher(infrastructure.database(), relay);
-        publisher = new Publisher(
-                messages,
-                service, commits, Schema.of(infrastructure.database()),
-                infrastructure.clock(),
-                configuration.outbox().claimAge(),
-                relay);
-        sagas = new SagaRuntime(service, messaging, publisher);
-        definitions = service.handlers(Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
-        repeats = new Repeats(
-                service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
-    }
-
-    Messaging serveHandlers() {
-        return sagas.serve(new Handlers.Application(
-                definitions,
-                service.consumeInterceptors,
-                service.managesTransactions,
-                commits::relayIfCommitted,
-                service.sagas.consumedByHandler().keySet(),
-                sagas::checkRelease));
-    }
-
-    void answerRequests() {
-        if (!service.answers.isEmpty()) {
-            messaging.answer(service.requestFormats, service.answers);
-        }
-    }
-
-    /** Blocks until the tables are there; nothing is left running if it fails. */
-    <C> C start(Function<Messaging, C> serve, Duration timeout) throws InterruptedException {
-        try {
-            C commands = serve.apply(messaging);
-            requests();
-            messaging.awaitTables(timeout);
-            answerRequests();
-            heldEvents().keepOrder(() -> awaitBroker(timeout));
-            repeats.start();
-            return commands;
-        } catch (InterruptedException | RuntimeException e) {
-            close();
-            throw e;
-        } catch (SQLException e) {
-            close();
-            throw new IllegalStateException("%s cannot start: %s".formatted(service.name, e.getMessage()), e);
-        }
+    Warren(ServiceParts parts) {
+        this.parts = parts;
+        this.messaging = parts.messaging;
+        this.publisher = parts.publisher;
     }
 
     /** Handles an event in a transaction, in which it can change the database and publish further events. */
@@ -217,7 +144,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return sagas.operations.start(transaction, saga, data);
+        return parts.sagas.operations.start(transaction, saga, data);
     }
 
     /**
@@ -229,12 +156,12 @@ public final class Warren implements AutoCloseable {
      */
     public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
             throws SQLException {
-        return sagas.operations.cancel(transaction, saga, key, reason);
+        return parts.sagas.operations.cancel(transaction, saga, key, reason);
     }
 
     /** Returns access to the instances of the service's sagas, to list, forecast, retry or cancel them. */
     public Sagas sagas() {
-        return sagas.operations;
+        return parts.sagas.operations;
     }
 
     /**
@@ -248,7 +175,7 @@ public final class Warren implements AutoCloseable {
      *     transaction
      */
     public <T> T transact(Sql.Work<T> work) throws SQLException {
-        return publisher.transact(infrastructure.database(), work);
+        return publisher.transact(parts.infrastructure.database(), work);
     }
 
     /**
@@ -337,11 +264,8 @@ public final class Warren implements AutoCloseable {
      * Returns the client behind {@link #ask}. In a service that was {@linkplain ContractServiceBuilder started in the
      * background}, the first call creates it, so make that call during startup.
      */
-    public synchronized Requests requests() {
-        if (requests == null) {
-            requests = messaging.requests(service.requestFormats);
-        }
-        return requests;
+    public Requests requests() {
+        return parts.requests();
     }
 
     /**
@@ -351,10 +275,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message contains the reason
      */
     public void awaitBroker(Duration timeout) throws InterruptedException {
-        String problem = messaging.runtime().orElseThrow().awaitConsuming(timeout);
-        if (problem != null) {
-            throw new IllegalStateException("%s did not start consuming within %s: %s".formatted(service.name, timeout, problem));
-        }
+        parts.awaitBroker(timeout);
     }
 
     /**
@@ -370,7 +291,7 @@ public final class Warren implements AutoCloseable {
     public void awaitIdle(Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         awaitBroker(timeout);
-        new PendingWork(service.participant(), infrastructure, deliveries).awaitNone(began, timeout);
+        new PendingWork(parts.service.participant(), parts.infrastructure, parts.deliveries).awaitNone(began, timeout);
     }
 
     /**
@@ -398,7 +319,7 @@ public final class Warren implements AutoCloseable {
         return messaging
                 .handlers()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        service.name + " uses a decider, so it has no handlers to pause or resume"));
+                        parts.service.name + " uses a decider, so it has no handlers to pause or resume"));
     }
 
     /** Returns the service registry, which lists the running instances of all services. */
@@ -408,12 +329,7 @@ public final class Warren implements AutoCloseable {
 
     /** Returns access to the ordered events that are waiting for an earlier event. */
     public HeldEvents heldEvents() {
-        return new HeldEvents(
-                service.participant(),
-                definitions,
-                infrastructure.database(),
-                messaging.runtime().orElseThrow(),
-                infrastructure.clock());
+        return parts.heldEvents();
     }
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
@@ -423,11 +339,8 @@ public final class Warren implements AutoCloseable {
 
     /** Returns what the console needs beyond the stable API. The first call starts to build its index. */
     @API(status = INTERNAL)
-    public synchronized Operations operations() {
-        if (operations == null) {
-            operations = new Operations(service, messaging, definitions);
-        }
-        return operations;
+    public Operations operations() {
+        return parts.operations();
     }
 
     /**
@@ -462,17 +375,6 @@ public final class Warren implements AutoCloseable {
      */
     @Override
     public void close() throws InterruptedException {
-        // First, because handlers publish.
-        if (messaging.handlers().isPresent()) {
-            messaging.handlers().get().close();
-        }
-        if (operations != null) {
-            operations.close();
-        }
-        repeats.close();
-        commits.close();
-        if (ownsEngine) {
-            messaging.close();
-        }
+        parts.close();
     }
 }

@@ -1,13 +1,10 @@
 package dev.warren;
 
-import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.Repeats.Repeat;
 import dev.warren.Warren.Handler;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.ConsumeInterceptor;
@@ -15,19 +12,15 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Messaging.Infrastructure;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
 import dev.warren.messaging.broker.Tls;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
-import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
-import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
@@ -37,21 +30,11 @@ import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Metrics;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.net.URISyntaxException;
-import java.security.GeneralSecurityException;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -59,7 +42,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -69,25 +51,17 @@ import org.jspecify.annotations.Nullable;
 public final class WarrenBuilder {
 
     private final Description service;
-    private final Map<String, Object> settings = new HashMap<>();
-    private @Nullable DataSource database;
-    private @Nullable Transactions transactions;
-    private @Nullable ConnectionFactory broker;
-    private List<Address> nodes = List.of();
-    private MeterRegistry meters = Metrics.globalRegistry;
-    private Tracing tracing = Tracing.none();
+    private final EngineOptions engine;
     private Duration startupTimeout = Duration.ofMinutes(1);
 
     WarrenBuilder(String name) {
         service = new Description(name);
-        // The tables of the application are its own affair, and nobody else makes its queues.
-        settings.put("messaging.migrations.application-scripts", false);
-        settings.put("messaging.topology.declare", true);
+        engine = new EngineOptions(name);
     }
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
     public WarrenBuilder database(DataSource database) {
-        this.database = database;
+        engine.database = database;
         return this;
     }
 
@@ -96,7 +70,7 @@ public final class WarrenBuilder {
      * database as {@link #database}. The default is plain JDBC.
      */
     public WarrenBuilder transactions(Transactions transactions) {
-        this.transactions = transactions;
+        engine.transactions = transactions;
         service.managesTransactions = transactions != null;
         return this;
     }
@@ -108,19 +82,7 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the URI is invalid
      */
     public WarrenBuilder broker(String uri) {
-        var factory = new ConnectionFactory();
-        try {
-            if (!uri.matches("amqps?://.*")) {
-                throw new IllegalArgumentException("it does not begin with amqp:// or amqps://");
-            }
-            Tls.setUri(factory, uri);
-        } catch (URISyntaxException | GeneralSecurityException | IllegalArgumentException e) {
-            // It may hold a password, which is for nobody's log.
-            throw new IllegalArgumentException(
-                    "The broker URI must have the form amqp://user:password@host:5672/vhost or amqps://…: "
-                            + (e instanceof URISyntaxException wrong ? wrong.getReason() : e.getMessage()));
-        }
-        return broker(factory);
+        return broker(EngineOptions.connectionFactory(uri));
     }
 
     /**
@@ -138,8 +100,8 @@ public final class WarrenBuilder {
      */
     public WarrenBuilder broker(ConnectionFactory broker, List<Address> nodes) {
         Tls.requireVerification(broker);
-        this.broker = broker;
-        this.nodes = nodes;
+        engine.broker = broker;
+        engine.nodes = nodes;
         return this;
     }
 
@@ -286,9 +248,8 @@ public final class WarrenBuilder {
      * @return why the start would be refused, each reason with its number of instances; empty if it would not
      */
     public List<String> checkSagas() throws SQLException {
-        var schema = new Schema(Settings.read(MessagingConfiguration.class, (setting, type) -> settings.get(setting)).schema());
         var check = new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
-        return Sql.transact(schema.on(given(database, "database")), check::problems);
+        return Sql.transact(engine.tables(), check::problems);
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */
@@ -358,7 +319,7 @@ public final class WarrenBuilder {
      * OpenTelemetry bridge. By default, trace context is propagated but no spans are recorded.
      */
     public WarrenBuilder tracing(OpenTelemetry telemetry) {
-        tracing = new Tracing(telemetry);
+        engine.tracing = new Tracing(telemetry);
         return this;
     }
 
@@ -444,7 +405,7 @@ public final class WarrenBuilder {
 
     /** Sets the registry for Warren's metrics. The default is Micrometer's global registry. */
     public WarrenBuilder meterRegistry(MeterRegistry meters) {
-        this.meters = meters;
+        engine.meters = meters;
         return this;
     }
 
@@ -463,19 +424,7 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if there is no such setting, or the value has the wrong type
      */
     public WarrenBuilder set(String setting, Object value) {
-        var type = Messaging.SETTINGS.stream()
-                .flatMap(group -> Settings.of(group).stream())
-                .filter(known -> known.name().equals(setting))
-                .map(known -> MethodType.methodType((Class<?>) rawOf(known.type()))
-                        .wrap()
-                        .returnType())
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("Unknown setting: " + setting));
-        if (!type.isInstance(value)) {
-            throw new IllegalArgumentException(
-                    "%s must be of type %s but was %s".formatted(setting, type.getSimpleName(), value));
-        }
-        settings.put(setting, value);
+        engine.set(setting, value);
         return this;
     }
 
@@ -505,9 +454,9 @@ public final class WarrenBuilder {
      */
     public Warren start() throws InterruptedException {
         service.requireHandlers();
-        var warren = warren();
-        warren.start(engine -> warren.serveHandlers(), startupTimeout);
-        return warren;
+        var parts = new ServiceParts(service, engine.newEngine(), true);
+        parts.start(messaging -> parts.serveHandlers(), startupTimeout);
+        return new Warren(parts);
     }
 
     /**
@@ -533,28 +482,8 @@ public final class WarrenBuilder {
 
     private <I, S> Saga<I, S> saga(Function<Messaging, Commands<I, S>> serve) throws InterruptedException {
         service.requireNoHandlers();
-        var warren = warren();
-        return new Saga<>(warren, warren.start(serve, startupTimeout));
-    }
-
-    private Warren warren() {
-        DataSource tables = given(database, "database");
-        // There may be several services in one process.
-        var ownMeters = new CompositeMeterRegistry();
-        ownMeters.config().commonTags("service", service.name);
-        ownMeters.add(meters).add(new Statistics.Meters());
-        var engine = new Messaging(
-                (setting, type) -> settings.get(setting),
-                new Infrastructure(
-                        given(broker, "broker"),
-                        nodes,
-                        tables,
-                        transactions == null ? Transactions.of(tables) : transactions,
-                        List.of(Predecessors.FORGOTTEN),
-                        ownMeters,
-                        tracing,
-                        new DatabaseClock(Clock.systemUTC())));
-        return new Warren(service, engine, true);
+        var parts = new ServiceParts(service, engine.newEngine(), true);
+        return new Saga<>(new Warren(parts), parts.start(serve, startupTimeout));
     }
 
     /**
@@ -575,8 +504,7 @@ public final class WarrenBuilder {
     public String definitions(String vhost) {
         var contract = contract();
         var participant = participant();
-        boolean journal = Settings.read(TopologySettings.class, (setting, type) -> settings.get(setting))
-                .journal();
+        boolean journal = engine.read(TopologySettings.class).journal();
         var unjournalled = contract.types().stream()
                 .filter(type -> !journal || !participant.isJournalled(type, contract.privacy()))
                 .collect(Collectors.toSet());
@@ -591,17 +519,5 @@ public final class WarrenBuilder {
     /** Returns the contract that names, serializes and deserializes the service's events. */
     public Contract<Object> contract() {
         return service.contract();
-    }
-
-    private static Type rawOf(Type type) {
-        return type instanceof ParameterizedType generic ? generic.getRawType() : type;
-    }
-
-    private <T> T given(@Nullable T part, String method) {
-        if (part == null) {
-            throw new IllegalArgumentException(
-                    "%s has no %s. Call .%s(…) before .start()".formatted(service.name, method, method));
-        }
-        return part;
     }
 }

@@ -119,6 +119,7 @@ class AdministeredIT {
         assertThat(letter.attempts()).isEqualTo(2);
 
         failing = false;
+        assertThat(books.deadLetters().forecast(Filter.PARKED)).hasToString("1 of 1 would be handled");
         publish(attributes, invoice);
         books.deadLetters().redrive(letter.id(), false, "somebody");
         patiently().until(() -> books.deadLetters().find(letter.id()).status() == DeadLetter.Status.HANDLED);

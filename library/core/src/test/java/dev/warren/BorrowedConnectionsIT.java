@@ -149,7 +149,8 @@ class BorrowedConnectionsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"autosave=always;cleanupSavepoints=true", "autosave=conservative", "preferQueryMode=simple"})
+    @ValueSource(
+            strings = {"autosave=always;cleanupSavepoints=true", "autosave=conservative", "preferQueryMode=simple"})
     void the_options_of_the_driver_change_no_result(String options) throws Exception {
         pool.setConnectionProperties(options);
 

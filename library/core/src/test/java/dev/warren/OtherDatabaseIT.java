@@ -37,6 +37,11 @@ class OtherDatabaseIT {
     }
 
     private static <T> T fake(Class<T> type, String method, Object result) {
-        return Forwarding.to(result, type, call -> call.name().equals(method) ? result : null);
+        return Forwarding.to(
+                result,
+                type,
+                call -> call.name().equals(method)
+                        ? result
+                        : call.method().getReturnType() == boolean.class ? true : null);
     }
 }

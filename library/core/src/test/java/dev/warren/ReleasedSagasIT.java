@@ -1,10 +1,10 @@
 package dev.warren;
 
-import dev.warren.local.Await;
 import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;

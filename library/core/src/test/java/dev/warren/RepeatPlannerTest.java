@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.RepeatRows.Pending;
-import dev.warren.Repeats.Repeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;

@@ -1,9 +1,5 @@
 package dev.warren;
 
-import org.postgresql.ds.PGSimpleDataSource;
-import dev.warren.local.LocalPgBouncer;
-import dev.warren.local.TestDatabase;
-import dev.warren.local.TestTool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +9,9 @@ import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.Await;
 import dev.warren.local.ExactlyOnce;
+import dev.warren.local.LocalPgBouncer;
+import dev.warren.local.TestDatabase;
+import dev.warren.local.TestTool;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Filter;
@@ -32,14 +31,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** With {@code messaging.schema}, Warren's tables are outside the search path. */
 @Tag("slow")
 class SchemaIT {
     private static final SagaDefinition<Job> SAGA = SagaDefinition.of("job", Job.class, Job::name)
-            .step("note", step -> step.publish(Note.class, job -> new Note(job.name()))
-                    .completesOn(Note.class)
-                    .timeout(Duration.ofHours(1)));
+            .step(
+                    "note",
+                    step -> step.publish(Note.class, job -> new Note(job.name()))
+                            .completesOn(Note.class)
+                            .timeout(Duration.ofHours(1)));
 
     @AutoClose
     private final Workshop workshop = new Workshop();
@@ -128,10 +130,15 @@ class SchemaIT {
             pooled.setUser(database.owner());
             pooled.setPassword(database.password());
 
-            workshop.service().database(pooled).set("messaging.schema", "warren").start().close();
+            workshop.service()
+                    .database(pooled)
+                    .set("messaging.schema", "warren")
+                    .start()
+                    .close();
 
             String schemas = "select distinct schemaname from pg_tables where tableowner = current_user";
-            assertThat(Sql.select(pooled, schemas, row -> row.text("schemaname"))).containsExactly("warren");
+            assertThat(Sql.select(pooled, schemas, row -> row.text("schemaname")))
+                    .containsExactly("warren");
         }
     }
 
@@ -139,12 +146,14 @@ class SchemaIT {
     void each_mention_of_a_table_in_the_sources_is_marked() throws Exception {
         workshop.start(workshop.service().set("messaging.schema", "warren"));
         var unmarked = Pattern.compile(("(?m)^(?!\\s*(/\\*|\\*|//)).*"
-                + "((\\b(from|into|update|join|table) |deleted\\(\")(%1$s)\\b|(?<!\\*/)'(%1$s)'(::regclass|\\)))")
+                        + "((\\b(from|into|update|join|table) |deleted\\(\")(%1$s)\\b|(?<!\\*/)'(%1$s)'(::regclass|\\)))")
                 .formatted(String.join("|", tables("warren"))));
 
         try (var files = Files.walk(Path.of("src/main/java"))) {
             // Tables prints a script that runs with the search path.
-            for (Path file : files.filter(Files::isRegularFile).filter(it -> !it.endsWith("Tables.java")).toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(it -> !it.endsWith("Tables.java"))
+                    .toList()) {
                 assertThat(unmarked.matcher(Files.readString(file)).results().map(it -> it.group()))
                         .as("%s lacks Schema.MARKER", file)
                         .isEmpty();
@@ -155,12 +164,17 @@ class SchemaIT {
     @ParameterizedTest
     @ValueSource(strings = {"Warren", "a\"; drop table done", "pg_warren", "two, schemas", " "})
     void a_name_that_needs_quoting_is_refused(String name) {
-        assertThatThrownBy(() -> workshop.service().set("messaging.schema", name).start())
+        assertThatThrownBy(
+                        () -> workshop.service().set("messaging.schema", name).start())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("messaging.schema must", "'" + name + "'");
     }
 
     private List<String> tables(String schema) throws SQLException {
-        return Sql.select(workshop.database, "select tablename from pg_tables where schemaname = ?", row -> row.text("tablename"), schema);
+        return Sql.select(
+                workshop.database,
+                "select tablename from pg_tables where schemaname = ?",
+                row -> row.text("tablename"),
+                schema);
     }
 }

@@ -1,15 +1,14 @@
 package dev.warren.messaging;
 
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.runtime.Resources;
-
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.rabbitmq.client.Address;
-import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.Route;
+import dev.warren.internal.runtime.BrokerConnector;
+import dev.warren.internal.runtime.Resources;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
@@ -19,7 +18,6 @@ import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Bindings.Management;
 import dev.warren.messaging.broker.Connections;
-import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetterSettings;
@@ -49,21 +47,14 @@ import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
@@ -103,7 +94,7 @@ public final class Messaging implements AutoCloseable {
     private final CountDownLatch tables = new CountDownLatch(1);
     private @Nullable ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private @Nullable Participant participant;
-    private @Nullable Declaration declaration;
+    private @Nullable BrokerConnector connector;
     private @Nullable Bindings bindings;
     private volatile Optional<Handlers> handlers = Optional.empty();
     private @Nullable Links links;
@@ -197,8 +188,15 @@ public final class Messaging implements AutoCloseable {
         Connections.requireClient();
         configuration = Settings.read(MessagingConfiguration.class, settings);
         var schema = new Schema(configuration.schema());
-        this.infrastructure = new Infrastructure(infrastructure.broker(), infrastructure.nodes(), schema.on(infrastructure.database()),
-                schema.on(infrastructure.transactions()), infrastructure.aged(), infrastructure.meters(), infrastructure.tracing(), infrastructure.clock());
+        this.infrastructure = new Infrastructure(
+                infrastructure.broker(),
+                infrastructure.nodes(),
+                schema.on(infrastructure.database()),
+                schema.on(infrastructure.transactions()),
+                infrastructure.aged(),
+                infrastructure.meters(),
+                infrastructure.tracing(),
+                infrastructure.clock());
         deadLetterSettings = Settings.read(DeadLetterSettings.class, settings);
         handlerSettings = Settings.read(HandlerSettings.class, settings);
         retention = Settings.read(RetentionSettings.class, settings);
@@ -250,7 +248,10 @@ public final class Messaging implements AutoCloseable {
     }
 
     private <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
-            Participant service, Contract<E> contract, Optional<Service<E, K, S, I, F>> decider, Handlers.@Nullable Application application) {
+            Participant service,
+            Contract<E> contract,
+            Optional<Service<E, K, S, I, F>> decider,
+            Handlers.@Nullable Application application) {
         if (runtime != null) {
             throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
         }
@@ -259,19 +260,24 @@ public final class Messaging implements AutoCloseable {
         DatabaseClock clock = infrastructure.clock();
         MeterRegistry meters = infrastructure.meters();
         participant = service;
-        declaration = topology.declare() ? new Declaration(participant, contract, topology.journal()) : null;
-        links = new Links(link(name + " publishes"), link(name + " consumes"));
+        Declaration declaration =
+                topology.declare() ? new Declaration(participant, contract, topology.journal()) : null;
         ConnectionFactory broker = infrastructure.broker();
         var management = new Management(
                 configuration.managementUri(), broker.getVirtualHost(), broker.getUsername(), broker.getPassword());
         Optional<Bindings.Declarer> declarer = Optional.ofNullable(declaration).map(it -> it::declareMissing);
         bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
+        connector = new BrokerConnector(broker, infrastructure.nodes(), declaration, bindings);
+        links = new Links(connector.link(name + " publishes"), connector.link(name + " consumes"));
         var machine = new Machine.Real(clock, infrastructure.tracing());
-        var resources = new Resources(configuration, database, infrastructure.transactions(), links, bindings, meters, machine);
-        var started = new ServiceRuntime<>(service, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
-            handlers = Optional.ofNullable(application).map(it -> newHandlers(it, contract, machine, deliveries, sagas));
-            return handlers.map(QueueConsumer.class::cast);
-        });
+        var resources =
+                new Resources(configuration, database, infrastructure.transactions(), links, bindings, meters, machine);
+        var started = new ServiceRuntime<>(
+                service, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
+                    handlers = Optional.ofNullable(application)
+                            .map(it -> newHandlers(it, contract, machine, deliveries, sagas));
+                    return handlers.map(QueueConsumer.class::cast);
+                });
         if (configuration.migrations().only()) {
             migrateAndEnd(started);
         }
@@ -280,10 +286,7 @@ public final class Messaging implements AutoCloseable {
                 database,
                 started::relay,
                 started.dryRun(),
-                new DeadLetters.Settings(
-                        retention.inbox(),
-                        deadLetterSettings.redriveRate(),
-                        contract.privacy()),
+                new DeadLetters.Settings(retention.inbox(), deadLetterSettings.redriveRate(), contract.privacy()),
                 clock);
         Gauge.builder("warren.dead.letters", deadLetters, DeadLetters::parked)
                 .description(
@@ -293,9 +296,7 @@ public final class Messaging implements AutoCloseable {
         runtime = started;
         links.publishing().start();
         links.consuming().start();
-        var publishes = contract.types().stream()
-                .filter(service::publishes)
-                .toList();
+        var publishes = contract.types().stream().filter(service::publishes).toList();
         Supplier<Profile> profile = () -> Profile.of(service, publishes, isReady());
         registry.describe(profile);
         started.start(() -> {
@@ -308,7 +309,12 @@ public final class Messaging implements AutoCloseable {
     }
 
     @SuppressWarnings("deprecation") // the released record has a component for it
-    private Handlers newHandlers(Handlers.Application application, Contract<?> contract, Machine machine, Deliveries deliveries, Route.Sagas sagas) {
+    private Handlers newHandlers(
+            Handlers.Application application,
+            Contract<?> contract,
+            Machine machine,
+            Deliveries deliveries,
+            Route.Sagas sagas) {
         Participant service = served(participant);
         var environment = new Environment(
                 service,
@@ -323,7 +329,15 @@ public final class Messaging implements AutoCloseable {
                 served(bindings),
                 new EventMessages<>(service, contract),
                 new UnknownTypes(service, this::isConsumedByPeer));
-        return new Handlers(application, environment, source, configuration, handlerSettings, infrastructure.meters(), deliveries, sagas);
+        return new Handlers(
+                application,
+                environment,
+                source,
+                configuration,
+                handlerSettings,
+                infrastructure.meters(),
+                deliveries,
+                sagas);
     }
 
     private boolean isConsumedByPeer(String type) {
@@ -415,48 +429,8 @@ public final class Messaging implements AutoCloseable {
      * that {@linkplain Participant#readsJournal() may read the journal}.
      */
     public JournalReader journal(Start start, int prefetch, Receiver receiver) {
-        return new JournalReader(link(served(participant).name() + " reads the journal"), start, prefetch, receiver);
-    }
-
-    private Link link(String name) {
-        var threads = Executors.newFixedThreadPool(
-                2,
-                Thread.ofPlatform()
-                        .name(name.replace(' ', '-') + "-", 0)
-                        .daemon()
-                        .factory());
-        return new Link(name, connection -> open(threads, connection));
-    }
-
-    private Connection open(ExecutorService threads, String name) throws IOException, TimeoutException {
-        // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
-        // time.
-        var nodes = new ArrayList<>(infrastructure.nodes());
-        Collections.shuffle(nodes);
-        try {
-            Connection connection = Connections.open(infrastructure.broker(), threads, nodes, name);
-            if (declaration != null) {
-                declare(declaration, connection);
-            }
-            return connection;
-        } catch (IOException e) {
-            String peer = infrastructure.nodes().stream()
-                    .map(Address::toString)
-                    .collect(Collectors.joining(" or ", "the broker at ", ""));
-            throw UntrustedPeerException.of(peer, e)
-                    .map(IOException.class::cast)
-                    .orElse(e);
-        }
-    }
-
-    private void declare(Declaration declaration, Connection connection) throws IOException {
-        try {
-            served(bindings).declare(connection);
-            declaration.on(connection);
-        } catch (IOException | RuntimeException e) {
-            connection.abort();
-            throw e;
-        }
+        return new JournalReader(
+                served(connector).link(served(participant).name() + " reads the journal"), start, prefetch, receiver);
     }
 
     @API(status = API.Status.INTERNAL)

@@ -68,12 +68,43 @@ public record MessagingConfiguration(
                 meaning = "Encoding of published events: `json`, `cbor` or `protobuf`; consumers accept all "
                         + "available encodings regardless of this setting")
         String encoding,
-        @Setting(meaning = "Database schema of Warren's tables. By default, they are found through the connection's search path")
-        @Nullable String schema) {
+
+        @Setting(
+                meaning =
+                        "Database schema of Warren's tables. By default, they are found through the connection's search path")
+        @Nullable
+        String schema) {
 
     /** Finds the tables through the search path. */
-    public MessagingConfiguration(int batchSize, int prefetch, Duration deadlineInterval, int effectConcurrency, int effectBacklog, Duration probeInterval, Duration bindingsInterval, List<String> versions, List<URI> managementUri, OutboxConfiguration outbox, RegistryConfiguration registry, MigrationsConfiguration migrations, String encoding) {
-        this(batchSize, prefetch, deadlineInterval, effectConcurrency, effectBacklog, probeInterval, bindingsInterval, versions, managementUri, outbox, registry, migrations, encoding, null);
+    public MessagingConfiguration(
+            int batchSize,
+            int prefetch,
+            Duration deadlineInterval,
+            int effectConcurrency,
+            int effectBacklog,
+            Duration probeInterval,
+            Duration bindingsInterval,
+            List<String> versions,
+            List<URI> managementUri,
+            OutboxConfiguration outbox,
+            RegistryConfiguration registry,
+            MigrationsConfiguration migrations,
+            String encoding) {
+        this(
+                batchSize,
+                prefetch,
+                deadlineInterval,
+                effectConcurrency,
+                effectBacklog,
+                probeInterval,
+                bindingsInterval,
+                versions,
+                managementUri,
+                outbox,
+                registry,
+                migrations,
+                encoding,
+                null);
     }
 
     /** Publishes JSON. */
@@ -120,8 +151,10 @@ public record MessagingConfiguration(
         Encodings.named(encoding);
         schema = schema == null || schema.isEmpty() ? null : schema;
         if (schema != null && !schema.matches("(?!pg_)[a-z_][a-z0-9_]{0,62}")) {
-            throw new IllegalArgumentException(("messaging.schema must have 1 to 63 lower-case ASCII letters, digits or underscores,"
-                    + " and must not begin with a digit or pg_, but was '%s'").formatted(schema));
+            throw new IllegalArgumentException(
+                    ("messaging.schema must have 1 to 63 lower-case ASCII letters, digits or underscores,"
+                                    + " and must not begin with a digit or pg_, but was '%s'")
+                            .formatted(schema));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.warren.messaging;
 
-
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;

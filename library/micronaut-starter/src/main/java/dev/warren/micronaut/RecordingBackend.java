@@ -2,6 +2,7 @@ package dev.warren.micronaut;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.recording.TransactionalTable;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.recording.DisabledService;
 import dev.warren.recording.MemoryTable;
@@ -40,7 +41,7 @@ final class RecordingBackend implements Backend {
     }
 
     private <E> MemoryTable<E> newTable() {
-        return new Recording<>(this::transaction);
+        return new TransactionalTable<>(new Recording(this::transaction));
     }
 
     private Optional<TransactionStatus<Connection>> transaction() {

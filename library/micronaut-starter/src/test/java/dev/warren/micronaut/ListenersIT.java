@@ -242,7 +242,8 @@ class ListenersIT {
 
         await().untilAsserted(() -> assertThat(club.notes("guest"))
                 .containsExactlyInAnyOrder("guest 2 joined", "guest 2 welcomed from web"));
-        assertThat(RecordingDriver.count(database, "select id from /*warren.*/outbox")).isEqualTo(before);
+        assertThat(RecordingDriver.count(database, "select id from /*warren.*/outbox"))
+                .isEqualTo(before);
     }
 
     @Test

@@ -1,79 +1,32 @@
 package dev.warren.spring;
 
+import dev.warren.internal.recording.TransactionalTable;
 import dev.warren.recording.MemoryTable;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.SequencedSet;
 import java.util.Set;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** A table in memory. It shows what is committed and what the caller's transaction wrote. Thread-safe. */
-final class Recording<E> implements MemoryTable<E> {
+/** Makes recorded events follow Spring's transactions. */
+final class Recording implements TransactionalTable.Framework<TransactionOutcome> {
 
-    /** An application may also run with Warren disabled outside a test, where nothing clears the recording. */
-    private static final int LIMIT = 10_000;
-
-    private final SequencedSet<Change> changes = new LinkedHashSet<>();
-
-    private final class Change {
-        final UUID id;
-
-        /** Null for a cancellation. */
-        final @Nullable E entry;
-
-        final TransactionOutcome outcome = new TransactionOutcome(() -> remove(this));
-
-        Change(UUID id, @Nullable E entry) {
-            this.id = id;
-            this.entry = entry;
-        }
+    static <E> MemoryTable<E> newTable() {
+        return new TransactionalTable<>(new Recording());
     }
 
     @Override
-    public UUID add(E entry) {
-        var id = UUID.randomUUID();
-        append(new Change(id, entry));
-        return id;
+    public TransactionOutcome join(Runnable rolledBack) {
+        var outcome = new TransactionOutcome(rolledBack);
+        outcome.follow();
+        return outcome;
     }
 
     @Override
-    public void cancel(UUID id) {
-        append(new Change(id, null));
-    }
-
-    private synchronized void append(Change change) {
-        change.outcome.follow();
-        changes.add(change);
-        if (changes.size() > LIMIT) {
-            changes.removeFirst();
-        }
-    }
-
-    private synchronized void remove(Change change) {
-        changes.remove(change);
-    }
-
-    @Override
-    public synchronized void clear() {
-        changes.clear();
-    }
-
-    @Override
-    public synchronized Map<UUID, E> visible() {
+    public Predicate<TransactionOutcome> visibleToCaller() {
         Set<TransactionSynchronization> own = stepsThatCanStillCommit();
-        var entries = new LinkedHashMap<UUID, E>();
-        for (Change change : changes) {
-            if (change.outcome.isCommitted() || own.contains(change.outcome)) {
-                entries.compute(change.id, (id, before) -> change.entry);
-            }
-        }
-        return entries;
+        return outcome -> outcome.isCommitted() || own.contains(outcome);
     }
 
     /** A service that fails inside a {@code @Transactional} test only marks the test's transaction for rollback. */

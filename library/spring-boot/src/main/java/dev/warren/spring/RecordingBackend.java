@@ -22,8 +22,8 @@ import org.springframework.transaction.support.TransactionOperations;
 /** Records events instead of sending them, and refuses what the outbox would refuse. Thread-safe. */
 final class RecordingBackend implements Backend {
 
-    final RecordedEvents events = new RecordedEvents(Recording::new);
-    final RecordedSagas sagas = new RecordedSagas(Recording::new);
+    final RecordedEvents events = new RecordedEvents(Recording::newTable);
+    final RecordedSagas sagas = new RecordedSagas(Recording::newTable);
     final Application application;
 
     /** Null in a context without a database, where {@code @Transactional} has no effect. */

@@ -2,15 +2,18 @@ package dev.warren.system;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Channel;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -22,6 +25,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
 import dev.warren.system.topology.DescribedService;
@@ -29,6 +33,7 @@ import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.text.DecimalFormat;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
@@ -37,6 +42,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import javax.sql.DataSource;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 
@@ -51,6 +57,10 @@ class ArchitectureTest {
     private static final String[] SERVICES =
             PACKAGES.stream().map("dev.warren.%s.."::formatted).toArray(String[]::new);
 
+    private static final String[] LIBRARY = {
+        "dev.warren", "dev.warren.internal..", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.recording.."
+    };
+
     /** Of the engine only {@link EventContract} knows what it has to tell it. */
     @ArchTest
     static final ArchRule the_events_stand_alone = noClasses()
@@ -64,15 +74,59 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule messaging_knows_no_business_event_and_no_other_module = noClasses()
             .that()
-            .resideInAPackage("dev.warren.messaging..")
+            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal..")
+            .and()
+            .resideOutsideOfPackage("dev.warren.internal.recording")
             .should()
-            .dependOnClassesThat(resideInAPackage("dev.warren..").and(not(resideInAPackage("dev.warren.messaging.."))));
+            .dependOnClassesThat(resideInAPackage("dev.warren..")
+                    .and(not(resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal.."))));
+
+    /** Migrations need sessions of their own, and restore those themselves. */
+    @ArchTest
+    static final ArchRule one_package_borrows_connections_and_sets_auto_commit = noClasses()
+            .that()
+            .resideInAnyPackage(LIBRARY)
+            .and()
+            .resideOutsideOfPackages("dev.warren.internal.jdbc", "dev.warren.messaging.migrations")
+            .should()
+            .accessTargetWhere(target(owner(assignableTo(DataSource.class))).and(target(name("getConnection"))))
+            .orShould()
+            .accessTargetWhere(target(owner(assignableTo(Connection.class))).and(target(name("setAutoCommit"))));
+
+    /** The other classes acknowledge no events for handlers, but requests, dead letters and a reader's place in the journal. */
+    @ArchTest
+    static final ArchRule one_package_acknowledges_events = noClasses()
+            .that()
+            .resideInAnyPackage(LIBRARY)
+            .and()
+            .resideOutsideOfPackage("dev.warren.internal.consume")
+            .and()
+            .haveNameNotMatching(
+                    ".*\\.(broker\\.Delivery|requests\\.Answering|deadletters\\.Drain|journal\\.Cursor)(\\$.*)?")
+            .should()
+            .accessTargetWhere(
+                    target(owner(assignableTo(Channel.class))).and(target(nameMatching("basic(Ack|Nack|Reject)"))))
+            .orShould()
+            .accessTargetWhere(target(owner(type(Delivery.class))).and(target(name("acknowledge"))));
+
+    @ArchTest
+    static final ArchRule the_path_of_events_knows_neither_handlers_nor_deciders = noClasses()
+            .that()
+            .resideInAPackage("dev.warren.internal.consume")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.warren.messaging.handlers", "dev.warren.messaging.batch");
 
     /** Only the beans of Micronaut and the check of its settings, which are a module of their own, know what the runtime runs in. */
     @ArchTest
     static final ArchRule the_runtime_knows_no_framework = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.simulation..")
+            .resideInAnyPackage(
+                    "dev.warren",
+                    "dev.warren.internal..",
+                    "dev.warren.messaging..",
+                    "dev.warren.saga..",
+                    "dev.warren.simulation..")
             .and()
             .resideOutsideOfPackages("dev.warren.messaging.beans..", "dev.warren.messaging.settings..")
             .should()
@@ -209,7 +263,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nothing_sleeps_where_a_message_is_handled = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.edge..")
+            .resideInAnyPackage("dev.warren.internal..", "dev.warren.messaging..", "dev.warren.edge..")
             .or()
             .resideInAnyPackage(SERVICES)
             .and()

@@ -1,5 +1,7 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.events.Heard;
 import io.micrometer.core.instrument.Counter;
@@ -7,8 +9,6 @@ import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** @deprecated Warren counts consumed messages where it settles them. */
 @Deprecated

@@ -1,6 +1,5 @@
 package dev.warren.messaging.batch;
 
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.retry.FailedMessages.Failure;

@@ -7,7 +7,6 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Heard;
 import io.opentelemetry.api.trace.Span;
 
-
 /** Passes a {@link Routed} delivery to the decider's route, and the outcome back. */
 @Deprecated
 final class RoutedAdapter {

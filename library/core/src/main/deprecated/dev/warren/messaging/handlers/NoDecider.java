@@ -1,6 +1,5 @@
 package dev.warren.messaging.handlers;
 
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Decider;

@@ -21,15 +21,26 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-
 /** Provides what a runtime would, for {@link Handlers} that are created with the deprecated constructor. */
 @Deprecated
 final class StandaloneHandlers {
     private StandaloneHandlers() {}
 
-    static Deliveries deliveries(Environment environment, Handlers.Source source, MessagingConfiguration configuration, MeterRegistry meters) {
-        var context = new ServiceContext(environment.service(), environment.transactions(), new Inbox(), new Outbox(), new Suspects(), environment.machine(), environment.relay());
-        return new Deliveries(context, source.messages(), source.unknownTypes(), configuration, meters, new Background.Threads());
+    static Deliveries deliveries(
+            Environment environment,
+            Handlers.Source source,
+            MessagingConfiguration configuration,
+            MeterRegistry meters) {
+        var context = new ServiceContext(
+                environment.service(),
+                environment.transactions(),
+                new Inbox(),
+                new Outbox(),
+                new Suspects(),
+                environment.machine(),
+                environment.relay());
+        return new Deliveries(
+                context, source.messages(), source.unknownTypes(), configuration, meters, new Background.Threads());
     }
 
     static Route.Sagas sagas(Environment.BatchInput decider) {

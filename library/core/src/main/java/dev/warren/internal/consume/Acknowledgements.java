@@ -1,24 +1,19 @@
 package dev.warren.internal.consume;
 
-
-import dev.warren.messaging.broker.MessageSize;
-import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.MessageSize;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,10 +70,12 @@ final class Acknowledgements {
         if (tags != null) {
             tags.finish(delivery.tag(), acknowledged);
             if (scheduled.add(delay)) {
-                background.schedule(() -> {
-                    scheduled.remove(delay);
-                    send();
-                }, prefetch < SMALL_PREFETCH ? Duration.ZERO : delay);
+                background.schedule(
+                        () -> {
+                            scheduled.remove(delay);
+                            send();
+                        },
+                        prefetch < SMALL_PREFETCH ? Duration.ZERO : delay);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -9,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** Runs the jobs of {@link Deliveries}, so that no route and no connection waits for them. The simulation has no threads. */
 @API(status = INTERNAL)
@@ -30,11 +29,17 @@ public interface Background {
         private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
 
         private final ThreadPoolExecutor jobs = new ThreadPoolExecutor(
-                0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
+                0,
+                1,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().name("settlement").daemon().factory(),
                 new ThreadPoolExecutor.DiscardPolicy());
         private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("acknowledgements").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+                1,
+                Thread.ofPlatform().name("acknowledgements").daemon().factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
 
         @Override
         public void execute(Runnable job) {

@@ -1,5 +1,6 @@
 package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.broker.Delivery;
@@ -9,8 +10,6 @@ import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /**
  * The one path of a service's consumed events. Each delivery enters here, goes to its {@link Route}, and is acknowledged,
@@ -25,14 +24,22 @@ public final class Deliveries {
     private final Outages outages;
     private final Router router;
 
-    public Deliveries(ServiceContext context, EventMessages<?> messages, UnknownTypes unknownTypes, MessagingConfiguration configuration, MeterRegistry registry, Background background) {
+    public Deliveries(
+            ServiceContext context,
+            EventMessages<?> messages,
+            UnknownTypes unknownTypes,
+            MessagingConfiguration configuration,
+            MeterRegistry registry,
+            Background background) {
         this.context = context;
         this.background = background;
         meters = new MessageMeters(registry, context.service());
         acknowledgements = new Acknowledgements(background, configuration.prefetch());
         outages = new Outages(context);
-        var copies = new MessageCopies(context, outages, background, configuration.outbox().claimAge());
-        router = new Router(context, messages, unknownTypes, new Settlement(context, background, acknowledgements, copies, meters));
+        var copies = new MessageCopies(
+                context, outages, background, configuration.outbox().claimAge());
+        router = new Router(
+                context, messages, unknownTypes, new Settlement(context, background, acknowledgements, copies, meters));
     }
 
     public void add(String type, Route route) {

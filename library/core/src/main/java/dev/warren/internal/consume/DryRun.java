@@ -1,6 +1,5 @@
 package dev.warren.internal.consume;
 
-
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
@@ -20,7 +19,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-
 /** Executes dead letters in transactions that are rolled back, each on the threads of its route. */
 record DryRun(Transactions transactions, Router router) implements Forecast.Trial {
 
@@ -29,7 +27,11 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
 
     @Override
     public boolean skips(DeadLetter letter) {
-        return router.routeOf(letter).filter(route -> !route.isTransactional()).isPresent();
+        try {
+            return !router.decode(letter).route().isTransactional();
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError reportedByTheDryRun) {
+            return false;
+        }
     }
 
     @Override
@@ -39,7 +41,8 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
         for (DeadLetter letter : letters) {
             try {
                 IncomingEvent event = router.decode(letter);
-                groups.computeIfAbsent(event.route().dryRunThreads(), it -> new ArrayDeque<>()).add(event);
+                groups.computeIfAbsent(event.route().dryRunThreads(), it -> new ArrayDeque<>())
+                        .add(event);
             } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
                 unreadable.add(Outcome.Failed.thrown(e, Retries.DEFAULT).reason());
             }
@@ -78,7 +81,10 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
             Availability.run(transactions, transaction -> {
                 try {
                     for (; !events.isEmpty(); events.remove()) {
-                        events.element().route().dryRun(events.element(), transaction).ifPresent(reasons::add);
+                        events.element()
+                                .route()
+                                .dryRun(events.element(), transaction)
+                                .ifPresent(reasons::add);
                     }
                 } catch (Throwable e) {
                     failure.set(e);

@@ -1,5 +1,6 @@
 package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Heard;
@@ -8,8 +9,6 @@ import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /**
  * A decoded delivery on its way to one route.
@@ -18,7 +17,12 @@ import static org.apiguardian.api.API.Status.INTERNAL;
  */
 @API(status = INTERNAL)
 public record IncomingEvent(
-        Route route, Delivery delivery, Heard event, UUID inboxId, Span span, BiConsumer<IncomingEvent, Outcome> settlement) {
+        Route route,
+        Delivery delivery,
+        Heard event,
+        UUID inboxId,
+        Span span,
+        BiConsumer<IncomingEvent, Outcome> settlement) {
 
     /** Ends the delivery. Never blocks. */
     public void settle(Outcome outcome) {

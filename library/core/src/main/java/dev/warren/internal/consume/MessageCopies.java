@@ -1,14 +1,14 @@
 package dev.warren.internal.consume;
 
-
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
-import dev.warren.messaging.retry.FailedMessages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-
-import dev.warren.internal.consume.Outages.AbandonedException;
 
 /** Commits copies of deliveries to the outbox: retries, dead letters and forwarded messages. Waits out any outage. */
 final class MessageCopies {
@@ -43,7 +41,11 @@ final class MessageCopies {
     /** Uses an insert, because that waits for a commit that is still in progress, and a query does not. */
     boolean isInInbox(IncomingEvent event) throws AbandonedException {
         return outages.transact(event.delivery(), transaction -> {
-            Set<UUID> absent = context.inbox().insert(transaction, List.of(event.inboxId()), context.machine().now());
+            Set<UUID> absent = context.inbox()
+                    .insert(
+                            transaction,
+                            List.of(event.inboxId()),
+                            context.machine().now());
             context.inbox().remove(transaction, absent);
             return absent.isEmpty();
         });
@@ -60,10 +62,12 @@ final class MessageCopies {
     Copy store(Settlement.Source source, Failure failure, @Nullable String stackTrace) throws AbandonedException {
         Instant now = context.machine().now();
         Copy copy = FailedMessages.copy(source.recipient(), source.queue(), source.delivery(), failure, now);
-        Message message = copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
+        Message message =
+                copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
         if (copy.delay().isZero()) {
             context.relay().accept(outages.transact(source.delivery(), transaction -> {
-                context.outbox().insert(transaction, List.of(message), context.machine().now());
+                context.outbox()
+                        .insert(transaction, List.of(message), context.machine().now());
                 return List.of(message);
             }));
         } else {
@@ -79,7 +83,9 @@ final class MessageCopies {
 
     private void storeDelayed(Delivery delivery, Message copy, Duration delay) throws AbandonedException {
         Instant due = context.machine().now().plus(delay);
-        boolean hasTimer = delay.compareTo(LONGEST_TIMER) <= 0 && copy.body().length <= MessageSize.SMALL && timers.availablePermits() > 0;
+        boolean hasTimer = delay.compareTo(LONGEST_TIMER) <= 0
+                && copy.body().length <= MessageSize.SMALL
+                && timers.availablePermits() > 0;
         // The sweep takes over a claim age after the timer should have fired.
         outages.transact(delivery, transaction -> {
             context.outbox().insertUntil(transaction, copy, due, hasTimer ? Duration.ZERO : claimAge);
@@ -88,10 +94,12 @@ final class MessageCopies {
         // Nothing is sent yet, but an idle sweep would look too late.
         context.relay().accept(List.of());
         if (hasTimer && timers.tryAcquire()) {
-            background.schedule(() -> {
-                timers.release();
-                context.relay().accept(List.of(copy));
-            }, delay);
+            background.schedule(
+                    () -> {
+                        timers.release();
+                        context.relay().accept(List.of(copy));
+                    },
+                    delay);
         }
     }
 
@@ -104,7 +112,9 @@ final class MessageCopies {
         if (routes.isEmpty()) {
             return;
         }
-        var copies = routes.stream().map(route -> FailedMessages.forwarded(route.recipient(), route.queue(), delivery)).toList();
+        var copies = routes.stream()
+                .map(route -> FailedMessages.forwarded(route.recipient(), route.queue(), delivery))
+                .toList();
         List<UUID> ids = inboxId == null ? List.of() : List.of(inboxId);
         context.relay().accept(outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();

@@ -1,7 +1,5 @@
 package dev.warren.internal.consume;
 
-
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;

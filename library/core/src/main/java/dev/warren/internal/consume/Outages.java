@@ -1,7 +1,5 @@
 package dev.warren.internal.consume;
 
-
-import org.apiguardian.api.API;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.broker.Backoff;
@@ -14,7 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +50,8 @@ public final class Outages {
 
     /** Commits work of the engine for a delivery, however many tries that takes. */
     public <T> T transact(Delivery delivery, Sql.Work<T> work) throws AbandonedException {
-        return retry(delivery, () -> Availability.call(context.transactions(), work)).result();
+        return retry(delivery, () -> Availability.call(context.transactions(), work))
+                .result();
     }
 
     /** Returns false at once if the database accepts writes; otherwise waits until it does and returns true. */

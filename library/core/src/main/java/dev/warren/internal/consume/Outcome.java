@@ -1,5 +1,6 @@
 package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.NonRetryableException;
@@ -10,8 +11,6 @@ import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** What became of an event. Its route reports this after its transaction has ended. */
 @API(status = INTERNAL)
@@ -57,14 +56,18 @@ public sealed interface Outcome {
                     || cause instanceof UnreadableMessageException
                     || cause instanceof MessageTooLargeException
                     || Failures.causes(cause).stream().anyMatch(NonRetryableException.class::isInstance);
-            return isPermanent ? Failure.permanent(reason) : Failure.passing(reason).retried(retries, cause);
+            return isPermanent
+                    ? Failure.permanent(reason)
+                    : Failure.passing(reason).retried(retries, cause);
         }
 
         /** Null where the reason says it all. */
         @SuppressWarnings("deprecation") // a decider's rejection is reported as this exception
         @Nullable
         String stackTrace() {
-            return cause == null || cause instanceof UnreadableMessageException || cause instanceof ContradictionException
+            return cause == null
+                            || cause instanceof UnreadableMessageException
+                            || cause instanceof ContradictionException
                     ? null
                     : StackTraces.of(cause);
         }

@@ -1,13 +1,12 @@
 package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.Connection;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** A handler, a saga or the decider, as the receiver of events. It only executes them and reports an {@link Outcome}. */
 @API(status = INTERNAL)

@@ -1,6 +1,5 @@
 package dev.warren.internal.consume;
 
-
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-
 
 /** Decodes each delivery and finds its route. Thread-safe once all routes are added. */
 final class Router {
@@ -93,15 +91,20 @@ final class Router {
             }
             return;
         }
-        var local = routes.stream().filter(it -> !hasOwnQueue(it) || it.queue().equals(queue)).findFirst();
-        var incoming = local.map(it -> incoming(it, delivery, event, context.machine().tracing()));
+        var local = routes.stream()
+                .filter(it -> !hasOwnQueue(it) || it.queue().equals(queue))
+                .findFirst();
+        var incoming =
+                local.map(it -> incoming(it, delivery, event, context.machine().tracing()));
         if (routes.size() == 1 && incoming.isPresent() && !isReplay) {
             incoming.get().route().execute(incoming.get());
             return;
         }
         // All history takes this way, which keeps it in order.
-        var others = routes.stream().filter(it -> local.filter(it::equals).isEmpty()).toList();
-        boolean isLast = recipient(queue, delivery).name() == null && unnamed(event.type()).isEmpty();
+        var others =
+                routes.stream().filter(it -> local.filter(it::equals).isEmpty()).toList();
+        boolean isLast = recipient(queue, delivery).name() == null
+                && unnamed(event.type()).isEmpty();
         settlement.forward(delivery, others, isLast ? event.id() : null, incoming);
     }
 
@@ -118,7 +121,10 @@ final class Router {
         boolean isAddressed = !queue.equals(service.queue()) || label(delivery) != null;
         // No handler's queue is bound to the publishers of plain messages.
         boolean isOnlyCopy = isReplay || PlainMessages.isIdentified(delivery.properties());
-        return unnamed(type).filter(it -> isAddressed || (!hasOwnQueue(it) && !isOnlyCopy)).map(List::of).orElse(all);
+        return unnamed(type)
+                .filter(it -> isAddressed || (!hasOwnQueue(it) && !isOnlyCopy))
+                .map(List::of)
+                .orElse(all);
     }
 
     private Optional<Route> unnamed(String type) {
@@ -156,28 +162,30 @@ final class Router {
 
     private Settlement.Source source(String queue, Delivery delivery) {
         String back = service.queues().containsKey(queue) ? queue : service.queue();
-        return new Settlement.Source(recipient(queue, delivery), back, delivery, context.machine().tracing().processing(queue, delivery));
+        return new Settlement.Source(
+                recipient(queue, delivery),
+                back,
+                delivery,
+                context.machine().tracing().processing(queue, delivery));
     }
 
     private IncomingEvent incoming(Route route, Delivery delivery, Heard event, Tracing tracing) {
         Span span = tracing.processing(route.queue(), delivery);
-        return new IncomingEvent(route, delivery, event, route.recipient().inboxId(event.id()), span, settlement::settle);
-    }
-
-    /** Returns a dead letter's route, or empty if this release has none for it. */
-    Optional<Route> routeOf(DeadLetter letter) {
-        return named(Recipient.of(service, letter.handler()).name(), String.valueOf(letter.type()));
+        return new IncomingEvent(
+                route, delivery, event, route.recipient().inboxId(event.id()), span, settlement::settle);
     }
 
     /** Decodes a dead letter for a dry run. Throws what a delivery would fail with. */
     IncomingEvent decode(DeadLetter letter) {
         var delivery = messages.identified(Delivery.stored(letter.properties(), letter.body()));
         Heard event = messages.read(delivery.properties(), delivery.body());
-        Route route = routeOf(letter).orElseThrow(() -> new NonRetryableException(noHandler(letter.handler(), letter.type())));
+        // The stored type can be missing or an alias.
+        Route route = named(Recipient.of(service, letter.handler()).name(), event.type())
+                .orElseThrow(() -> new NonRetryableException(noHandler(letter.handler(), event.type())));
         return incoming(route, delivery, event, Tracing.none());
     }
 
-    private static String noHandler(String recipient, @Nullable String type) {
+    private static String noHandler(String recipient, String type) {
         return "%s has no handler for %s".formatted(recipient, type);
     }
 }

@@ -1,18 +1,17 @@
 package dev.warren.internal.consume;
 
-import dev.warren.messaging.inbox.Suspects;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.time.Machine;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /**
  * What consuming needs from the rest of a service.

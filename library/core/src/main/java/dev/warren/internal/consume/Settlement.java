@@ -1,6 +1,6 @@
 package dev.warren.internal.consume;
 
-
+import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.inbox.Recipient;
@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
-
-import dev.warren.internal.consume.Outages.AbandonedException;
 
 /**
  * Ends each delivery. It commits the retry, the dead letter or the forwarded copies that a delivery needs, and then
@@ -44,7 +42,12 @@ final class Settlement {
     private final MessageCopies copies;
     private final MessageMeters meters;
 
-    Settlement(ServiceContext context, Background background, Acknowledgements acknowledgements, MessageCopies copies, MessageMeters meters) {
+    Settlement(
+            ServiceContext context,
+            Background background,
+            Acknowledgements acknowledgements,
+            MessageCopies copies,
+            MessageMeters meters) {
         this.context = context;
         this.background = background;
         this.acknowledgements = acknowledgements;
@@ -58,14 +61,17 @@ final class Settlement {
         switch (outcome) {
             case Outcome.Done done -> finish(event, done);
             // The service's queue is still consumed for other handlers, so the message would come straight back.
-            case Outcome.Paused paused when route.queue().equals(context.service().queue()) ->
+            case Outcome.Paused paused
+            when route.queue().equals(context.service().queue()) ->
                 postpone(source, Failure.postponed("its handler is paused"));
             case Outcome.Paused paused -> acknowledgements.requeue(event.delivery());
             case Outcome.Failed failed ->
                 submit(event.delivery(), () -> {
                     if (failed.mayHaveCommitted() && copies.isInInbox(event)) {
-                        log.warn("Message {} was committed, although its transaction reported a failure: {}",
-                                describe(event.delivery()), failed.reason());
+                        log.warn(
+                                "Message {} was committed, although its transaction reported a failure: {}",
+                                describe(event.delivery()),
+                                failed.reason());
                         finish(event, Outcome.Done.HANDLED);
                     } else {
                         store(source, failed.classified(), failed);
@@ -173,7 +179,8 @@ final class Settlement {
                 log.debug("Stopped processing message {}; the broker will redeliver it", describe(delivery));
             } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
                 Link.abort(delivery.channel());
-                log.error("The outcome of message {} could not be stored; it will be redelivered", describe(delivery), e);
+                log.error(
+                        "The outcome of message {} could not be stored; it will be redelivered", describe(delivery), e);
             }
         });
     }

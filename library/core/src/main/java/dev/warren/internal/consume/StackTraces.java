@@ -1,11 +1,10 @@
 package dev.warren.internal.consume;
 
-
-import org.apiguardian.api.API;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.Failures;
 import java.util.ArrayList;
+import org.apiguardian.api.API;
 import org.postgresql.util.PSQLException;
 
 /** Formats stack traces for the log and for dead letters: bounded in size, and without the values of SQL statements. */

@@ -1,11 +1,10 @@
 package dev.warren.internal.publish;
 
-
-import org.apiguardian.api.API;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.time.Instant;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Something to do once per interval. A clock that was set back makes it due at once, instead of never for as long. Only on one thread. */

@@ -1,6 +1,8 @@
 package dev.warren.internal.publish;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Availability;
@@ -9,6 +11,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.Outbox.Backlog;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
@@ -26,10 +29,6 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.messaging.outbox.Outbox.Backlog;
 
 /**
  * Deletes the outbox rows that the broker has confirmed, measures the backlog, and claims the rows that no instance has
@@ -97,7 +96,9 @@ public final class OutboxSweep {
         Gauge.builder("warren.outbox.capacity", this, OutboxSweep::capacity)
                 .description("Number of pending outbox messages at which the service starts to reject commands")
                 .register(meters);
-        Gauge.builder("warren.outbox.oldest.age", () -> backlog.age(clock.instant()).toMillis() / 1000.0)
+        Gauge.builder(
+                        "warren.outbox.oldest.age",
+                        () -> backlog.age(clock.instant()).toMillis() / 1000.0)
                 .description("Age of the oldest pending message in the outbox; 0 if there is none")
                 .baseUnit("seconds")
                 .register(meters);
@@ -112,7 +113,10 @@ public final class OutboxSweep {
         do {
             confirmed.addAll(outgoing.takeConfirmed());
             attempt(this::deleteConfirmed);
-        } while (!failed && !outgoing.isIdle() && machine.now().isBefore(stopBy.join()) && !machine.happens(pause, TICK_WHILE_DRAINING));
+        } while (!failed
+                && !outgoing.isIdle()
+                && machine.now().isBefore(stopBy.join())
+                && !machine.happens(pause, TICK_WHILE_DRAINING));
     }
 
     /** @param deadline when the outbox is left as it is */
@@ -165,7 +169,8 @@ public final class OutboxSweep {
         });
         claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
         // Large ones are claimed as others have left, so there may be more of them.
-        moreWaits = room > 0 && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
+        moreWaits = room > 0
+                && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
         outgoing.offer(claimed);
     }
 
@@ -192,7 +197,12 @@ public final class OutboxSweep {
     private void attempt(Statements statements) {
         try {
             statements.run();
-        } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
+        } catch (SQLException
+                | RuntimeException
+                | StackOverflowError
+                | LinkageError
+                | AssertionError
+                | OutOfMemoryError e) {
             failed = true;
             polls.wake();
             report(e);
@@ -201,7 +211,9 @@ public final class OutboxSweep {
 
     private void report(Throwable failure) {
         String before = outage;
-        outage = Availability.outage(transactions, failure).map(Failures::describeOutage).orElse(null);
+        outage = Availability.outage(transactions, failure)
+                .map(Failures::describeOutage)
+                .orElse(null);
         if (outage != null) {
             if (before == null) {
                 log.warn("The outbox is not swept until the database recovers: {}", outage);
@@ -211,7 +223,8 @@ public final class OutboxSweep {
         } else {
             // The statement may have exceeded its time limit.
             claimLimit = Math.max(1, claimLimit / 4);
-            log.error("The sweep of the outbox failed and will be retried with less work: {}", Failures.reason(failure));
+            log.error(
+                    "The sweep of the outbox failed and will be retried with less work: {}", Failures.reason(failure));
         }
     }
 }

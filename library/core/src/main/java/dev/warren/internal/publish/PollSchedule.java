@@ -1,12 +1,11 @@
 package dev.warren.internal.publish;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** When a job queries the database: once a second, and less often while it finds nothing. Only {@link #wake} and {@link #isIdle} are thread-safe. */
 @API(status = INTERNAL)

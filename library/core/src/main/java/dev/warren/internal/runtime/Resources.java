@@ -1,5 +1,7 @@
 package dev.warren.internal.runtime;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
@@ -8,8 +10,6 @@ import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.MeterRegistry;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 
 /** What a running service works with. */
 @API(status = INTERNAL)

@@ -11,7 +11,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-
 /** An input of the decider, and where it came from. */
 sealed interface Arrival<I, S> {
 
@@ -27,7 +26,9 @@ sealed interface Arrival<I, S> {
 
     /** What log lines call it. */
     default String name() {
-        return this instanceof Event<I, S> event ? event.heard().type() : input().getClass().getSimpleName();
+        return this instanceof Event<I, S> event
+                ? event.heard().type()
+                : input().getClass().getSimpleName();
     }
 
     /** The delivery behind it, if it came from the broker. */
@@ -60,7 +61,8 @@ sealed interface Arrival<I, S> {
      *
      * @param answered whether its answer is decided and on its way, so that a later one cannot overtake it
      */
-    record Command<I, S>(I input, CompletableFuture<S> answer, AtomicBoolean answered, Span span) implements Arrival<I, S> {
+    record Command<I, S>(I input, CompletableFuture<S> answer, AtomicBoolean answered, Span span)
+            implements Arrival<I, S> {
         Command(I input, CompletableFuture<S> answer, Span span) {
             this(input, answer, new AtomicBoolean(), span);
         }

@@ -15,7 +15,6 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
 /** Commits a batch, and finds out which input is at fault if that fails. Only on the decider's thread. */
 final class BatchExecution<I, S> {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
@@ -38,7 +37,8 @@ final class BatchExecution<I, S> {
     private final CountDownLatch stopping;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
-    BatchExecution(BatchTransaction<?, S, I, ?> transaction, Intake<I, S> intake, int batchSize, CountDownLatch stopping) {
+    BatchExecution(
+            BatchTransaction<?, S, I, ?> transaction, Intake<I, S> intake, int batchSize, CountDownLatch stopping) {
         this.transaction = transaction;
         this.intake = intake;
         this.watch = transaction.watch();
@@ -114,7 +114,8 @@ final class BatchExecution<I, S> {
     private void finishDeadlines(int room) throws InterruptedException {
         try {
             if (room > 0) {
-                finishOneByOne(transaction.database().run(connection -> deadlines.find(connection, machine.now(), room)));
+                finishOneByOne(
+                        transaction.database().run(connection -> deadlines.find(connection, machine.now(), room)));
             }
         } catch (SQLException | RuntimeException e) {
             log.error("Could not query the database for expired deadlines: {}", Failures.reason(e));
@@ -179,7 +180,9 @@ final class BatchExecution<I, S> {
                 transaction.clear(event);
             }
             case Arrival.Command<I, S> command ->
-                outcomes.fail(command, cause instanceof Exception e ? e : new IllegalStateException(Failure.reasonOf(cause), cause));
+                outcomes.fail(
+                        command,
+                        cause instanceof Exception e ? e : new IllegalStateException(Failure.reasonOf(cause), cause));
             case Arrival.Result<I, S> result -> report(result, cause);
             case Arrival.Due<I, S> due -> {
                 report(due, cause);

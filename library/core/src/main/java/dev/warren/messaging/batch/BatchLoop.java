@@ -1,11 +1,14 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Recipient;
@@ -20,9 +23,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apiguardian.api.API;
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import dev.warren.messaging.batch.ServiceRuntime.Service;
 
 /**
  * A service with a decider that has no threads and no broker. The caller passes it deliveries and drives it round by
@@ -49,12 +49,15 @@ public final class BatchLoop<E, K extends Comparable<K>, S, I, F> implements Cat
         Database database = surroundings.database();
         queue = participant.queue();
         machine = surroundings.machine();
-        sweep = new OutboxSweep(database.transactions(), database.outbox(), surroundings.outgoing(), configuration.outbox());
+        sweep = new OutboxSweep(
+                database.transactions(), database.outbox(), surroundings.outgoing(), configuration.outbox());
         deliveries = new Deliveries(
                 database.contextOf(participant, machine, sweep),
                 new EventMessages<>(participant, service.contract()),
                 new UnknownTypes(participant, type -> false),
-                configuration, surroundings.meters(), new InRounds());
+                configuration,
+                surroundings.meters(),
+                new InRounds());
         decider = new DeciderLoop<>(service, configuration, surroundings, sweep, deliveries.meters());
         deliveries.addForAllTypes(decider.route(new Recipient(participant, null), queue));
     }

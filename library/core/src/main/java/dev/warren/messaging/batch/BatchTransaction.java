@@ -3,18 +3,14 @@ package dev.warren.messaging.batch;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.publish.OutboxSweep;
-import dev.warren.messaging.time.Machine;
-import java.util.function.Consumer;
-
 import dev.warren.messaging.FailPoint;
-import dev.warren.messaging.batch.BatchLoop.Surroundings;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.retry.FailedMessages.Failure;
+import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
@@ -28,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,13 +70,15 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             throws SQLException {
         var states = service.states();
         var fresh = database.inbox().deferInsert(transaction, inboxIds(batch), now);
-        var arrivals = new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get(), duplicate -> {}));
+        var arrivals =
+                new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get(), duplicate -> {}));
         List<Arrival<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
         arrivals.addAll(due);
         var inputs = arrivals.stream().map(Arrival::input).toList();
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);
-        withoutDuplicates(batch, fresh.get(), it -> fold.settlements.add(Map.entry(it, Outcome.Done.DUPLICATE))).forEach(fold::add);
+        withoutDuplicates(batch, fresh.get(), it -> fold.settlements.add(Map.entry(it, Outcome.Done.DUPLICATE)))
+                .forEach(fold::add);
         due.forEach(fold::add);
         database.inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
@@ -108,7 +107,8 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     }
 
     /** The batch without the events whose effect is committed already, or that the batch holds twice. */
-    private List<Arrival<I, S>> withoutDuplicates(List<Arrival<I, S>> batch, Set<UUID> fresh, Consumer<IncomingEvent> duplicates) {
+    private List<Arrival<I, S>> withoutDuplicates(
+            List<Arrival<I, S>> batch, Set<UUID> fresh, Consumer<IncomingEvent> duplicates) {
         var left = new HashSet<>(fresh);
         var others = new ArrayList<Arrival<I, S>>();
         for (var arrival : batch) {

@@ -1,25 +1,20 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.internal.consume.ServiceContext;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.time.Machine;
-
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Availability;
-import dev.warren.messaging.database.JdbcTransactions;
-import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Publishing;
+import dev.warren.messaging.time.Machine;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Optional;
 import org.apiguardian.api.API;
 

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
 /**
  * Finds out whether a deadline is near, and extends the deadlines by the time in which the service could not publish. It
  * runs on the decider's thread, between batches.
@@ -119,7 +118,8 @@ final class DeadlineWatch<S, I> {
         if (!polls.isDue(now)) {
             return;
         }
-        boolean isExtending = publishing && (failedAt == null || Duration.between(failedAt, now).abs().compareTo(EXTENSION_PAUSE) >= 0);
+        boolean isExtending = publishing
+                && (failedAt == null || Duration.between(failedAt, now).abs().compareTo(EXTENSION_PAUSE) >= 0);
         try {
             database.run(states, transaction -> poll(transaction, now, isExtending));
             outageCounted |= isExtending;
@@ -132,7 +132,10 @@ final class DeadlineWatch<S, I> {
                 }
                 failedAt = isExtending ? now : failedAt;
             }
-            log.error("The periodic check of deadlines failed and will be retried: {}", Failures.reason(e), e instanceof SQLException ? null : e);
+            log.error(
+                    "The periodic check of deadlines failed and will be retried: {}",
+                    Failures.reason(e),
+                    e instanceof SQLException ? null : e);
         }
     }
 
@@ -140,15 +143,21 @@ final class DeadlineWatch<S, I> {
         if (isExtending) {
             extend(transaction, now);
         } else {
-            // States without deadlines run no statement, and the loop relies on this poll to see that an outage has ended.
+            // States without deadlines run no statement, and the loop relies on this poll to see that an outage has
+            // ended.
             database.publishing().lastAt(transaction);
         }
-        boolean isIdle = polls.begin() && publishing && states.due(transaction, now.plus(FAR), 1).isEmpty();
+        boolean isIdle = polls.begin()
+                && publishing
+                && states.due(transaction, now.plus(FAR), 1).isEmpty();
         if (isIdle) {
             polls.foundNothing();
         }
-        deadlinesExpected = !isIdle && !states.due(transaction, now.plus(NEAR), 1).isEmpty();
-        overdue = deadlinesExpected ? states.due(transaction, now, MOST_OVERDUE_COUNTED).size() : 0;
+        deadlinesExpected =
+                !isIdle && !states.due(transaction, now.plus(NEAR), 1).isEmpty();
+        overdue = deadlinesExpected
+                ? states.due(transaction, now, MOST_OVERDUE_COUNTED).size()
+                : 0;
         return isIdle;
     }
 

@@ -1,7 +1,6 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.publish.Every;
-
 import dev.warren.messaging.States;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.tracing.Tracing;

@@ -4,6 +4,7 @@ import dev.warren.internal.consume.MessageMeters;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Recipient;
@@ -17,8 +18,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import dev.warren.messaging.batch.ServiceRuntime.Service;
 
 /**
  * The decider's thread. It takes whatever has arrived, up to a limit, and decides about it in one transaction.
@@ -52,17 +51,32 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     final Optional<EffectRunner<I, F>> effects;
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
-    DeciderLoop(Service<?, K, S, I, F> service, MessagingConfiguration configuration, BatchLoop.Surroundings surroundings, OutboxSweep outbox, MessageMeters meters) {
+    DeciderLoop(
+            Service<?, K, S, I, F> service,
+            MessagingConfiguration configuration,
+            BatchLoop.Surroundings surroundings,
+            OutboxSweep outbox,
+            MessageMeters meters) {
         machine = surroundings.machine();
         batchSize = configuration.batchSize();
-        var messages = new EventMessages<>(service.participant(), service.contract().publishing(configuration.versions()), configuration.encoding());
+        var messages = new EventMessages<>(
+                service.participant(),
+                service.contract().publishing(configuration.versions()),
+                configuration.encoding());
         var outcomes = new Outcomes<I, S>(meters, machine.answerThreads());
         deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), surroundings.outgoing());
         intake = new Intake<>(surroundings.outgoing(), outbox, outcomes, machine, batchSize);
-        effects = service.effects().map(performer -> new EffectRunner<>(performer, configuration, machine, surroundings.meters(),
-                (result, trace) -> intake.add(new Arrival.Result<>(result, machine.tracing().deciding(result, trace)))));
+        effects = service.effects()
+                .map(performer -> new EffectRunner<>(
+                        performer,
+                        configuration,
+                        machine,
+                        surroundings.meters(),
+                        (result, trace) -> intake.add(
+                                new Arrival.Result<>(result, machine.tracing().deciding(result, trace)))));
         var due = new Deadlines<I, S>(service.states(), configuration.deadlineInterval(), machine.tracing());
-        transaction = new BatchTransaction<>(service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);
+        transaction = new BatchTransaction<>(
+                service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);
         execution = new BatchExecution<>(transaction, intake, batchSize, stopping);
     }
 
@@ -106,7 +120,10 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
             finished = true;
         } catch (RuntimeException | Error e) {
             // This is the only thread that decides, so it continues whatever the failure was.
-            log.error("A batch of {} inputs failed unexpectedly; the broker will redeliver its messages", batch.size(), e);
+            log.error(
+                    "A batch of {} inputs failed unexpectedly; the broker will redeliver its messages",
+                    batch.size(),
+                    e);
             execution.pause();
             return;
         } finally {

@@ -16,9 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-
 /** Passes events to the service's decider: all of them, or those of one saga. */
-record DeciderRoute<I, S>(Recipient recipient, String queue, BatchTransaction<?, S, I, ?> transaction, Intake<I, S> intake, Executor dryRunThreads)
+record DeciderRoute<I, S>(
+        Recipient recipient,
+        String queue,
+        BatchTransaction<?, S, I, ?> transaction,
+        Intake<I, S> intake,
+        Executor dryRunThreads)
         implements Route {
 
     @Override
@@ -36,7 +40,8 @@ record DeciderRoute<I, S>(Recipient recipient, String queue, BatchTransaction<?,
         try {
             Object event = recipient.name() == null ? heard.event() : new SagaEvent(recipient.name(), heard.event());
             I input = transaction.service().decider().toInput(event, heard.sequence());
-            return Optional.of(new Arrival.Event<>(incoming, Objects.requireNonNull(input, "Decider.toInput returned null")));
+            return Optional.of(
+                    new Arrival.Event<>(incoming, Objects.requireNonNull(input, "Decider.toInput returned null")));
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             // Thrown on, it would close the channel, and the message would come again for ever.
             failed.accept(Outcome.Failed.thrown(e, Retries.DEFAULT));
@@ -54,7 +59,14 @@ record DeciderRoute<I, S>(Recipient recipient, String queue, BatchTransaction<?,
         var outcomes = new ArrayList<Outcome>();
         var arrival = convert(event, outcomes::add);
         if (arrival.isPresent()) {
-            transaction.store(connection, List.of(arrival.get()), 0, transaction.machine().now()).settlements.forEach(it -> outcomes.add(it.getValue()));
+            transaction
+                    .store(
+                            connection,
+                            List.of(arrival.get()),
+                            0,
+                            transaction.machine().now())
+                    .settlements
+                    .forEach(it -> outcomes.add(it.getValue()));
         }
         return outcomes.getFirst() instanceof Outcome.Failed failed ? Optional.of(failed.reason()) : Optional.empty();
     }

@@ -2,7 +2,6 @@ package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
-
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision.Contradiction;
@@ -10,7 +9,6 @@ import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.Decision.Ignored;
 import dev.warren.messaging.Occurrence;
 import dev.warren.messaging.Occurrence.Direction;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageSize;
@@ -20,8 +18,6 @@ import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
-import dev.warren.messaging.retry.FailedMessages;
-import dev.warren.messaging.retry.FailedMessages.Failure;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,11 +84,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
 
     private @Nullable List<Change<S>> changes;
 
-    Fold(
-            Decider<K, S, I, F> decider,
-            EventMessages<?> messages,
-            Map<K, S> loaded,
-            Instant now) {
+    Fold(Decider<K, S, I, F> decider, EventMessages<?> messages, Map<K, S> loaded, Instant now) {
         this.decider = decider;
         this.messages = messages;
         this.before = loaded;

@@ -1,8 +1,7 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.publish.OutboxSweep;
-
 import com.rabbitmq.client.Channel;
+import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.broker.Delivery;

@@ -1,14 +1,9 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.MessageMeters;
-
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.tracing.Tracing;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +59,9 @@ final class Outcomes<I, S> {
     private void log(Fold.Result<I, S> outcome) {
         var arrival = outcome.arrival();
         // The failure of an event is logged when it is settled.
-        if (outcome.failure() == null ? !log.isInfoEnabled() : arrival.delivered().isPresent()) {
+        if (outcome.failure() == null
+                ? !log.isInfoEnabled()
+                : arrival.delivered().isPresent()) {
             return;
         }
         try {

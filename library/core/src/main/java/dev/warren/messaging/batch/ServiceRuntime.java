@@ -1,18 +1,12 @@
 package dev.warren.messaging.batch;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.runtime.Resources;
-import dev.warren.messaging.deadletters.Forecast;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.inbox.Recipient;
-import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
-
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
@@ -29,10 +23,13 @@ import dev.warren.messaging.broker.QueueDepths;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.effects.Dependency;
 import dev.warren.messaging.effects.EffectRunner;
+import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.replay.CatchUp;
@@ -50,6 +47,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -132,17 +131,26 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Machine machine,
             Predicate<String> consumedByPeer,
             Optional<QueueConsumer> handlers) {
-        this(service.participant(), service.contract(), Optional.of(service),
+        this(
+                service.participant(),
+                service.contract(),
+                Optional.of(service),
                 new Resources(configuration, database, transactions, links, bindings, meters, machine),
-                consumedByPeer, (deliveries, sagas) -> handlers);
+                consumedByPeer,
+                (deliveries, sagas) -> handlers);
     }
 
     /**
      * @param service its decider, which executes the sagas if there are handlers; empty if it needs none
      * @param handlers adds the routes of the handlers and sagas; returns empty if the decider consumes all events
      */
-    public ServiceRuntime(Participant participant, Contract<E> contract, Optional<Service<E, K, S, I, F>> service, Resources resources,
-            Predicate<String> consumedByPeer, BiFunction<Deliveries, Route.Sagas, Optional<QueueConsumer>> handlers) {
+    public ServiceRuntime(
+            Participant participant,
+            Contract<E> contract,
+            Optional<Service<E, K, S, I, F>> service,
+            Resources resources,
+            Predicate<String> consumedByPeer,
+            BiFunction<Deliveries, Route.Sagas, Optional<QueueConsumer>> handlers) {
         MessagingConfiguration configuration = resources.configuration();
         Machine machine = resources.machine();
         Database database = Database.of(resources.transactions());
@@ -155,13 +163,19 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 // Not a copy of a consumed event, and not one with personal data.
                 message -> message.exchange().equals(participant.exchange(message.routingKey()))
                         && participant.isJournalled(message.routingKey(), contract.privacy()),
-                (message, reason) -> FailedMessages.unpublishable(participant, message, reason, machine.clock().instant()),
+                (message, reason) -> FailedMessages.unpublishable(
+                        participant, message, reason, machine.clock().instant()),
                 configuration.outbox(),
                 machine.tracing());
         sweep = new OutboxSweep(database.transactions(), database.outbox(), relay, configuration.outbox());
         sweeping = Waits.thread("outbox-sweep", () -> sweep.run(machine));
-        deliveries = new Deliveries(database.contextOf(participant, machine, sweep), new EventMessages<>(participant, contract),
-                new UnknownTypes(participant, consumedByPeer), configuration, resources.meters(), new Background.Threads());
+        deliveries = new Deliveries(
+                database.contextOf(participant, machine, sweep),
+                new EventMessages<>(participant, contract),
+                new UnknownTypes(participant, consumedByPeer),
+                configuration,
+                resources.meters(),
+                new Background.Threads());
         var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
         decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::run));
@@ -169,11 +183,24 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         if (this.handlers.isEmpty()) {
             deliveries.addForAllTypes(deciderRoute(new Recipient(participant, null), participant.queue()));
         }
-        listener = new Listener(consuming, participant.queue(), configuration.prefetch(), resources.bindings(),
-                this.handlers.<Consumer<Delivery>>map(it -> it::receive).orElse(it -> deliveries.receive(participant.queue(), it)));
-        var journal = new CatchUp.Surroundings(resources.links(), resources.bindings(), resources.database(), configuration.prefetch(), machine.clock());
-        catchUp = Optional.of(participant).filter(Participant::catchesUp)
-                .map(it -> new CatchUp(it, journal, this.handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
+        listener = new Listener(
+                consuming,
+                participant.queue(),
+                configuration.prefetch(),
+                resources.bindings(),
+                this.handlers
+                        .<Consumer<Delivery>>map(it -> it::receive)
+                        .orElse(it -> deliveries.receive(participant.queue(), it)));
+        var journal = new CatchUp.Surroundings(
+                resources.links(),
+                resources.bindings(),
+                resources.database(),
+                configuration.prefetch(),
+                machine.clock());
+        catchUp = Optional.of(participant)
+                .filter(Participant::catchesUp)
+                .map(it -> new CatchUp(
+                        it, journal, this.handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
         depths = new QueueDepths(consuming, resources.bindings().queues(), resources.meters());
         measure(resources.meters());
     }
@@ -200,13 +227,17 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         relay.measure(meters);
         resources.bindings().measure(meters);
         sweep.measure(meters, resources.machine().clock());
-        Gauge.builder("warren.deadlines.overdue", this, it -> it.decider.map(loop -> loop.deadlines.overdue()).orElse(0))
+        Gauge.builder(
+                        "warren.deadlines.overdue",
+                        this,
+                        it -> it.decider.map(loop -> loop.deadlines.overdue()).orElse(0))
                 .description("Deadlines that have expired but are not processed yet, counted up to 1000")
                 .register(meters);
     }
 
     public Commands<I, S> commands() {
-        return decider.<Commands<I, S>>map(it -> it.intake).orElse(command -> CompletableFuture.failedFuture(noDecider()));
+        return decider.<Commands<I, S>>map(it -> it.intake)
+                .orElse(command -> CompletableFuture.failedFuture(noDecider()));
     }
 
     /** Takes commands from now on; the tables must be there. */
@@ -273,7 +304,12 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     /** @deprecated Sagas have a {@link Route}. */
     @Deprecated
     public void decide(Delivery delivery, Heard event, Span span, Routed routed) {
-        RoutedAdapter.decide(deciderRoute(new Recipient(participant, routed.handler()), participant.queue()), delivery, event, span, routed);
+        RoutedAdapter.decide(
+                deciderRoute(new Recipient(participant, routed.handler()), participant.queue()),
+                delivery,
+                event,
+                span,
+                routed);
     }
 
     /** Makes the service look for deadlines, because one may have been stored outside its batches. */
@@ -330,7 +366,8 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         depths.start();
         Thread starting = Waits.thread("startup", () -> run(prepared));
         starting.start();
-        isAlive = () -> starting.isAlive() || (sweeping.isAlive() && deciding.map(Thread::isAlive).orElse(true));
+        isAlive = () -> starting.isAlive()
+                || (sweeping.isAlive() && deciding.map(Thread::isAlive).orElse(true));
     }
 
     private void run(Waits.Task prepared) throws InterruptedException {

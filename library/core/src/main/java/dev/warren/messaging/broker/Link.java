@@ -1,8 +1,5 @@
 package dev.warren.messaging.broker;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AuthenticationFailureException;
@@ -19,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +50,8 @@ public final class Link implements AutoCloseable {
     private final String name;
     private final Opener opener;
     private final Thread supervisor;
-    private final AtomicReference<CompletableFuture<String>> nextChange = new AtomicReference<>(new CompletableFuture<>());
+    private final AtomicReference<CompletableFuture<String>> nextChange =
+            new AtomicReference<>(new CompletableFuture<>());
     private @Nullable Connection connection;
     private String trouble = "not connected yet";
     private volatile boolean blocked;
@@ -106,7 +106,8 @@ public final class Link implements AutoCloseable {
     }
 
     /** Blocks until the function reports no problem or the timeout expires, and returns the last problem or null. */
-    public @Nullable String awaitNoProblem(Supplier<@Nullable String> problem, Duration timeout) throws InterruptedException {
+    public @Nullable String awaitNoProblem(Supplier<@Nullable String> problem, Duration timeout)
+            throws InterruptedException {
         long began = System.nanoTime();
         while (true) {
             var change = Objects.requireNonNull(nextChange.get());

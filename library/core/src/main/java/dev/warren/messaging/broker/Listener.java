@@ -1,6 +1,5 @@
 package dev.warren.messaging.broker;
 
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Channel;

@@ -1,12 +1,10 @@
 package dev.warren.messaging.database;
 
-
-import java.util.ArrayList;
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,7 +53,9 @@ public final class Availability {
                 });
                 return;
             } catch (SQLException | RuntimeException e) {
-                if (!(Failures.isReadOnly(e) || isMissingTable(e)) || !mayBeStale.get() || discarded == MOST_DISCARDED) {
+                if (!(Failures.isReadOnly(e) || isMissingTable(e))
+                        || !mayBeStale.get()
+                        || discarded == MOST_DISCARDED) {
                     throw e;
                 }
             }

@@ -1,9 +1,9 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import static java.util.stream.Collectors.joining;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,8 +1,8 @@
 package dev.warren.messaging.database;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

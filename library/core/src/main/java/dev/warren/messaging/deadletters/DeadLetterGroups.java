@@ -30,7 +30,8 @@ public final class DeadLetterGroups {
             hashtextextended(handler || ' ' || coalesce(type, '') || ' '
                 || regexp_replace(left(reason, 1000), '[0-9A-Za-z_-]*[0-9][0-9A-Za-z_-]*', '#', 'g'), 0)""";
 
-    public static final String INDEX_DEFINITION = "on /*warren.*/dead_letters (" + KEY + ", id) where status = 'PARKED'";
+    public static final String INDEX_DEFINITION =
+            "on /*warren.*/dead_letters (" + KEY + ", id) where status = 'PARKED'";
 
     /** Jumps from key to key in the index, because {@code group by} would read every row. */
     private static final String GROUPS = """

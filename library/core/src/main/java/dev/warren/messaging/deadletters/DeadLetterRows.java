@@ -49,7 +49,8 @@ final class DeadLetterRows {
 
     /** What was sent back and is in the inbox was handled. */
     private static final String SETTLE =
-            "update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and " + IS_IN_INBOX;
+            "update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and "
+                    + IS_IN_INBOX;
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
@@ -92,7 +93,13 @@ final class DeadLetterRows {
     /** Returns a parked dead letter, with its whole body, if a message with its id has been handled. */
     List<DeadLetter> findDuplicate(Connection connection, UUID id) throws SQLException {
         String condition = "id = ? and status = 'PARKED' and " + IS_IN_INBOX;
-        return select(connection, Integer.MAX_VALUE, condition, DeadLetterRows::whole, id, Recipient.labelPrefix(participant));
+        return select(
+                connection,
+                Integer.MAX_VALUE,
+                condition,
+                DeadLetterRows::whole,
+                id,
+                Recipient.labelPrefix(participant));
     }
 
     /** With its whole body, and so that nobody else changes it before the transaction ends. */
@@ -128,7 +135,11 @@ final class DeadLetterRows {
     }
 
     void set(Connection transaction, UUID id, Status status) throws SQLException {
-        Sql.update(transaction, "update /*warren.*/dead_letters set status = ?, version = version + 1 where id = ?", status, id);
+        Sql.update(
+                transaction,
+                "update /*warren.*/dead_letters set status = ?, version = version + 1 where id = ?",
+                status,
+                id);
     }
 
     /** @return false if another row is the same message */

@@ -220,7 +220,8 @@ public final class DeadLetters implements AutoCloseable {
     private boolean isUnreadableDuplicate(UUID id) throws SQLException {
         List<DeadLetter> duplicate = Sql.transact(database, transaction -> rows.findDuplicate(transaction, id));
         try {
-            return !duplicate.isEmpty() && !Forecast.outcome(trial.of(duplicate)).isEmpty();
+            return !duplicate.isEmpty()
+                    && !Forecast.outcome(trial.of(duplicate)).isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("The thread was interrupted before dead letter " + id + " was redriven", e);

@@ -1,8 +1,8 @@
 package dev.warren.messaging.deadletters;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Failures;
 import java.sql.SQLException;
@@ -87,7 +87,8 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
             var letters = new ArrayList<DeadLetter>();
             try (var borrowed = BorrowedConnection.forReading(database)) {
                 while (ids.hasNext() && hasRoom(letters)) {
-                    rows.find(borrowed.connection(), ids.next(), Integer.MAX_VALUE).ifPresent(letters::add);
+                    rows.find(borrowed.connection(), ids.next(), Integer.MAX_VALUE)
+                            .ifPresent(letters::add);
                 }
             }
             matching += letters.size();

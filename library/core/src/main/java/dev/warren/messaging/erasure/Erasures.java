@@ -80,7 +80,7 @@ public record Erasures(Privacy privacy) {
     public void holdOff(Connection transaction) throws SQLException {
         if (privacy.erasedBy().isPresent()) {
             try (var lock = transaction.prepareStatement("lock table /*warren.*/erased_subjects in share mode")) {
-lock.execute();
+                lock.execute();
             }
         }
     }

@@ -1,8 +1,6 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.consume.Outcome;
-import java.util.Optional;
-
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.events.Message;
@@ -16,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

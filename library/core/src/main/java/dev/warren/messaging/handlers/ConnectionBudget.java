@@ -1,11 +1,10 @@
 package dev.warren.messaging.handlers;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.consume.Outages;
-import dev.warren.messaging.database.Sql;
-
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.schema.Schema;
-import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

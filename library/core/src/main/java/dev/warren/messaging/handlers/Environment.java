@@ -1,6 +1,5 @@
 package dev.warren.messaging.handlers;
 
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
@@ -8,14 +7,12 @@ import dev.warren.messaging.batch.Routed;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.time.Machine;
 import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;

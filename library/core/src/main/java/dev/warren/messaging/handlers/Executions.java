@@ -1,12 +1,10 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.consume.Outages;
-import dev.warren.internal.consume.Outcome;
-
 import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +76,9 @@ final class Executions {
         boolean exclusive = awaitOtherSuspects();
         try {
             var suspects = new Suspects();
-            if (connections.transact(outages, task,
+            if (connections.transact(
+                    outages,
+                    task,
                     it -> suspects.mayBeTried(
                             it, task.inboxId(), environment.machine().now()))) {
                 handle(task, connections);
@@ -161,7 +161,9 @@ final class Executions {
 
     /** The check for an outage has found the inbox, and has discarded the connection on which the claim did not. */
     private static boolean hasMetAnotherSearchPath(Attempt attempt, Throwable failure) {
-        return attempt.connected && attempt.claim == null && Failures.sqlState(failure).filter("42P01"::equals).isPresent();
+        return attempt.connected
+                && attempt.claim == null
+                && Failures.sqlState(failure).filter("42P01"::equals).isPresent();
     }
 
     private static int mostCalls(Throwable failure, boolean lostConnection) {

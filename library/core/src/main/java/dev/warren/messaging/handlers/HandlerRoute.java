@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 
-
 /** Passes events to the threads of one handler. */
-record HandlerRoute(Environment environment, HandlerDefinition handler, Workers workers, Invoker invoker) implements Route {
+record HandlerRoute(Environment environment, HandlerDefinition handler, Workers workers, Invoker invoker)
+        implements Route {
 
     @Override
     public Recipient recipient() {
@@ -32,7 +32,8 @@ record HandlerRoute(Environment environment, HandlerDefinition handler, Workers 
 
     private Task task(IncomingEvent event) {
         String subject = handler.ordered() ? Headers.text(event.delivery().properties(), "cloudEvents:subject") : null;
-        Object key = subject == null ? event.inboxId() : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
+        Object key =
+                subject == null ? event.inboxId() : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
         return new Task(workers.arrivals.incrementAndGet(), key, event, handler);
     }
 
@@ -49,7 +50,8 @@ record HandlerRoute(Environment environment, HandlerDefinition handler, Workers 
     @Override
     public Optional<String> dryRun(IncomingEvent event, Connection transaction) throws Throwable {
         Task task = task(event);
-        Claim claim = Claim.insert(transaction, List.of(task), environment.machine().now());
+        Claim claim =
+                Claim.insert(transaction, List.of(task), environment.machine().now());
         if (!claim.ids().isEmpty() && isTransactional() && !invoker.isStopping()) {
             var invocation = new Invocation(task, transaction, new CopyOnWriteArrayList<>());
             Throwable failure = invoker.intercepted(task, () -> invoker.call(task, invocation));

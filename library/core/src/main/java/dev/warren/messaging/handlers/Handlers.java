@@ -1,16 +1,12 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.Route;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.Route;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.MessageMeters;
 import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
@@ -33,8 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -74,7 +70,8 @@ public final class Handlers implements QueueConsumer {
     private final Environment environment;
     private final Duration shutdownTimeout;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("handler-timer").daemon().factory());
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("handler-timer").daemon().factory());
     private final Map<String, Workers> workers = new HashMap<>();
     private final Deliveries deliveries;
     private volatile boolean ownsDeliveries;
@@ -85,14 +82,35 @@ public final class Handlers implements QueueConsumer {
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
     @Deprecated
-    public Handlers(Application application, Environment environment, Source source, MessagingConfiguration configuration, HandlerSettings settings, MeterRegistry meters) {
-        this(application, environment, source, configuration, settings, meters,
-                StandaloneHandlers.deliveries(environment, source, configuration, meters), StandaloneHandlers.sagas(environment.decider()));
+    public Handlers(
+            Application application,
+            Environment environment,
+            Source source,
+            MessagingConfiguration configuration,
+            HandlerSettings settings,
+            MeterRegistry meters) {
+        this(
+                application,
+                environment,
+                source,
+                configuration,
+                settings,
+                meters,
+                StandaloneHandlers.deliveries(environment, source, configuration, meters),
+                StandaloneHandlers.sagas(environment.decider()));
         ownsDeliveries = true;
     }
 
     /** Adds a route for each handler and saga to the deliveries. */
-    public Handlers(Application application, Environment environment, Source source, MessagingConfiguration configuration, HandlerSettings settings, MeterRegistry meters, Deliveries deliveries, Route.Sagas sagas) {
+    public Handlers(
+            Application application,
+            Environment environment,
+            Source source,
+            MessagingConfiguration configuration,
+            HandlerSettings settings,
+            MeterRegistry meters,
+            Deliveries deliveries,
+            Route.Sagas sagas) {
         this.application = application;
         this.environment = environment;
         service = environment.service();
@@ -103,7 +121,8 @@ public final class Handlers implements QueueConsumer {
         sources = new SourceQueues(service.routes(), broker, this::receive);
         monitor = new Monitor(queues.names(), settings.timeout(), meters);
         invoker = new Invoker(application.interceptors(), monitor, stopping);
-        var executions = new Executions(environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
+        var executions = new Executions(
+                environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
         var pipelined = Optional.of(environment)
                 .filter(it -> !application.managesTransactions()
                         && application.interceptors().isEmpty());
@@ -111,9 +130,11 @@ public final class Handlers implements QueueConsumer {
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {
-            deliveries.add(handler.type(), application.batched().contains(handler.name())
-                    ? sagas.of(handler.recipient(service), handler.queue(service))
-                    : new HandlerRoute(environment, handler, workers(handler), invoker));
+            deliveries.add(
+                    handler.type(),
+                    application.batched().contains(handler.name())
+                            ? sagas.of(handler.recipient(service), handler.queue(service))
+                            : new HandlerRoute(environment, handler, workers(handler), invoker));
         }
         for (String name : queues.names()) {
             Gauge.builder("warren.handler.paused", queues, it -> it.isPaused(name) ? 1 : 0)

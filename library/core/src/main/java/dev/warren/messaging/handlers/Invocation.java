@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.events.Message;
 import io.opentelemetry.api.trace.SpanContext;

@@ -1,7 +1,6 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.consume.StackTraces;
-
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.database.Failures;

@@ -1,7 +1,6 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.consume.StackTraces;
-
 import dev.warren.messaging.Settings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

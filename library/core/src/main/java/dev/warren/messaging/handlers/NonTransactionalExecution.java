@@ -1,9 +1,8 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.consume.Outages;
-import dev.warren.internal.consume.Outcome;
-
 import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.inbox.Inbox;

@@ -1,19 +1,14 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.messaging.database.Availability;
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.database.TransactionState;
-import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.ordering.Predecessors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the transactions of consecutive messages on one connection, and sends each commit together with the next message's
@@ -68,13 +63,17 @@ final class Pipeline implements AutoCloseable {
     void transact(Work work) throws SQLException {
         Claimed claimed = next;
         next = null;
-        var borrowed = claimed == null ? BorrowedConnection.forTransactions(environment.database()) : claimed.borrowed();
+        var borrowed =
+                claimed == null ? BorrowedConnection.forTransactions(environment.database()) : claimed.borrowed();
         try {
             Connection transaction = borrowed.connection();
-            String session = claimed == null ? Claim.applicationName(transaction) : claimed.claim().session();
+            String session = claimed == null
+                    ? Claim.applicationName(transaction)
+                    : claimed.claim().session();
             work.in(transaction, claimed == null ? null : claimed.claim());
             TransactionState.requireNotAborted(transaction);
-            Task following = System.nanoTime() - began < LONGEST.toNanos() && BorrowedConnection.mayCommitInStatement(transaction)
+            Task following = System.nanoTime() - began < LONGEST.toNanos()
+                            && BorrowedConnection.mayCommitInStatement(transaction)
                     ? backlog.poll(it -> accepts(it) && mayStart.test(it))
                     : null;
             if (following == null) {
@@ -92,7 +91,11 @@ final class Pipeline implements AutoCloseable {
     /** If this throws, either the commit or the claim has failed, and only the inbox can tell which. */
     private void commitAndClaim(BorrowedConnection borrowed, Task following, String session) throws SQLException {
         try {
-            Claim claim = Claim.afterCommit(borrowed.connection(), following, session, environment.machine().now());
+            Claim claim = Claim.afterCommit(
+                    borrowed.connection(),
+                    following,
+                    session,
+                    environment.machine().now());
             next = new Claimed(following, borrowed, claim);
             handedOver = false;
         } finally {

@@ -7,7 +7,6 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-
 /** Reports what became of tasks: to the relay, the meters and the log, and as their {@link Outcome}. Thread-safe. */
 record Results(Environment environment, MessageMeters meters, Monitor monitor) {
     private static final Logger log = LoggerFactory.getLogger(Handlers.class);
@@ -22,12 +21,16 @@ record Results(Environment environment, MessageMeters meters, Monitor monitor) {
     void finish(Task task, Outcome.Done outcome) {
         task.incoming().settle(outcome);
         if (outcome == Outcome.Done.HANDLED) {
-            log.info("{} handled by {}", task.event().type(), task.handler().recipient(environment.service()).label());
+            log.info(
+                    "{} handled by {}",
+                    task.event().type(),
+                    task.handler().recipient(environment.service()).label());
         }
     }
 
     void fail(Task task, Throwable thrown, boolean mayHaveCommitted) {
         monitor.countFailure(task);
-        task.incoming().settle(Outcome.Failed.inTransaction(thrown, task.handler().retries(), mayHaveCommitted));
+        task.incoming()
+                .settle(Outcome.Failed.inTransaction(thrown, task.handler().retries(), mayHaveCommitted));
     }
 }

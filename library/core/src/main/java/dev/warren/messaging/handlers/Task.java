@@ -11,7 +11,6 @@ import dev.warren.messaging.retry.FailedMessages;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 
-
 /**
  * An event that waits for its handler.
  *
@@ -42,7 +41,10 @@ record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition h
 
     MessageMetadata metadata() {
         var properties = delivery().properties();
-        return new MessageMetadata(event().id(), event().type(), event().at(),
+        return new MessageMetadata(
+                event().id(),
+                event().type(),
+                event().at(),
                 FailedMessages.attempts(Headers.of(properties)) + 1,
                 Headers.text(properties, "cloudEvents:causationid"),
                 ApplicationHeaders.of(properties));

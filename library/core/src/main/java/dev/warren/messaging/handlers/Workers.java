@@ -1,15 +1,13 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Outcome;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
-
 import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.broker.Link;
-import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,10 +25,7 @@ final class Workers implements Executor {
      *
      * @param pipelined set if transactions may run in a {@link Pipeline}
      */
-    record Shared(
-            Executions executions,
-            Predicate<String> isPaused,
-            Optional<Environment> pipelined) {}
+    record Shared(Executions executions, Predicate<String> isPaused, Optional<Environment> pipelined) {}
 
     final Backlog backlog = new Backlog();
     final AtomicLong arrivals = new AtomicLong();

@@ -1,9 +1,9 @@
 package dev.warren.messaging.migrations;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
@@ -70,7 +70,8 @@ public final class BackgroundIndex implements AutoCloseable {
         this.settings = settings;
         var schema = Schema.of(database);
         qualifiedName = schema.resolve(Schema.MARKER + name);
-        create = schema.resolve("create index concurrently if not exists %s %s".formatted(name, definition.replaceAll("\\n *", " ")));
+        create = schema.resolve(
+                "create index concurrently if not exists %s %s".formatted(name, definition.replaceAll("\\n *", " ")));
     }
 
     /** Returns at once. The table must exist. */

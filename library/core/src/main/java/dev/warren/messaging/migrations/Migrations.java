@@ -1,26 +1,26 @@
 package dev.warren.messaging.migrations;
 
-import dev.warren.messaging.database.Sql;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import org.flywaydb.core.api.callback.Event;
-import org.flywaydb.core.api.callback.Callback;
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Event;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the tables up to date: the runtime's own, then the service's, each with a history of its own. The owner makes them, or without one
@@ -152,7 +152,11 @@ public final class Migrations {
     private static Callback inSchema(@Nullable String schema) {
         return Callbacks.on(schema == null ? Set.of() : Set.of(Event.BEFORE_EACH_MIGRATE), (event, context) -> {
             try {
-                Sql.select(context.getConnection(), "select set_config('search_path', quote_ident(?), true)", row -> true, schema);
+                Sql.select(
+                        context.getConnection(),
+                        "select set_config('search_path', quote_ident(?), true)",
+                        row -> true,
+                        schema);
             } catch (SQLException e) {
                 throw new IllegalStateException("Could not set search_path for the migration", e);
             }

@@ -28,7 +28,8 @@ import org.apiguardian.api.API;
 public final class Predecessors {
 
     /** An event after so long a silence about its subject names none. */
-    public static final AgedRows FORGOTTEN = AgedRows.deleted("/*warren.*/ordered_subjects", "last_at", Duration.ofDays(90));
+    public static final AgedRows FORGOTTEN =
+            AgedRows.deleted("/*warren.*/ordered_subjects", "last_at", Duration.ofDays(90));
 
     private static final String HEADER = "cloudEvents:predecessors";
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
@@ -61,7 +62,11 @@ public final class Predecessors {
         String after = Stream.concat(read(before).filter(it -> !it.type().equals(last.type())), Stream.of(last))
                 .map(Predecessor::toString)
                 .collect(Collectors.joining(" "));
-        Sql.update(transaction, "update /*warren.*/ordered_subjects set predecessors = ? where subject = ?", after, subject);
+        Sql.update(
+                transaction,
+                "update /*warren.*/ordered_subjects set predecessors = ? where subject = ?",
+                after,
+                subject);
         return new Message(
                 message.id(),
                 message.exchange(),

@@ -18,7 +18,8 @@ public class Publishing {
 
     /** Until when it went well; locks the row. */
     public Instant lastAt(Connection transaction) throws SQLException {
-        return Sql.select(transaction, "select last_at from /*warren.*/publishing for update", row -> row.time("last_at"))
+        return Sql.select(
+                        transaction, "select last_at from /*warren.*/publishing for update", row -> row.time("last_at"))
                 .getFirst();
     }
 

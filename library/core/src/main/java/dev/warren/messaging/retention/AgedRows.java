@@ -1,8 +1,8 @@
 package dev.warren.messaging.retention;
 
-import dev.warren.internal.schema.Schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,7 +34,10 @@ public record AgedRows(String what, String sql, Duration keep) {
 
     /** Some rows of a table that go as a whole. */
     public static AgedRows deleted(String table, String time, String condition, Duration keep) {
-        return new AgedRows(table.replace(Schema.MARKER, ""), THE_OLDEST.formatted("delete from " + table, table, time, condition), keep);
+        return new AgedRows(
+                table.replace(Schema.MARKER, ""),
+                THE_OLDEST.formatted("delete from " + table, table, time, condition),
+                keep);
     }
 
     /** Rows that stay and forget the value of a column, which is set to null. */

@@ -1,8 +1,8 @@
 package dev.warren.messaging.retention;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import io.micrometer.core.instrument.Counter;

@@ -64,7 +64,8 @@ public record RetentionSettings(
         return List.of(
                 AgedRows.deleted("/*warren.*/inbox", "handled_at", inbox),
                 AgedRows.deleted("/*warren.*/suspects", "last_at", suspects),
-                AgedRows.deleted("/*warren.*/dead_letters", "last_failed_at", "status in ('HANDLED', 'DISCARDED')", deadLetters),
+                AgedRows.deleted(
+                        "/*warren.*/dead_letters", "last_failed_at", "status in ('HANDLED', 'DISCARDED')", deadLetters),
                 AgedRows.deleted("/*warren.*/dead_letter_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),

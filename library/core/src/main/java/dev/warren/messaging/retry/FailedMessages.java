@@ -1,6 +1,5 @@
 package dev.warren.messaging.retry;
 
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;

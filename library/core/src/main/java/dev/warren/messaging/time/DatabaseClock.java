@@ -1,8 +1,8 @@
 package dev.warren.messaging.time;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -29,13 +29,15 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
     private static final int MOST_PROBLEMS = 20;
 
     private static final String ACTIVE =
-            "select %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)".formatted(SagaTable.COLUMNS);
+            "select %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)"
+                    .formatted(SagaTable.COLUMNS);
 
     private static final String WAKE = """
             update /*warren.*/warren_sagas set deadline = least(deadline, ?)
             where step is not null and saga = ? and status = ? and step = ?""";
 
-    private static final String RENAME = "update /*warren.*/warren_sagas set step = ? where saga = ? and status = ? and step = ?";
+    private static final String RENAME =
+            "update /*warren.*/warren_sagas set step = ? where saga = ? and status = ? and step = ?";
 
     private record Group(String saga, String status, String step) {}
 

@@ -1,9 +1,8 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.consume.SagaEvent;
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.consume.SagaEvent;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;

@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-
 /** Runs jobs at once, and scheduled ones when the test lets time pass. */
 final class ManualBackground implements Background, Machine {
     private record Job(Runnable work, Instant due) {}

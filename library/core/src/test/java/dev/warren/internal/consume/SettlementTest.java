@@ -1,5 +1,7 @@
 package dev.warren.internal.consume;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
@@ -23,6 +25,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,10 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
-import java.sql.Statement;
 
 /** What each outcome leads to, with a settable clock and without a broker or a database. */
 class SettlementTest implements Route {
@@ -63,7 +63,9 @@ class SettlementTest implements Route {
     private final Outbox outbox = new Outbox() {
         @Override
         public void insert(Connection transaction, List<Message> messages, Instant now) {
-            assertThat(acknowledged).as("acknowledged before its copy is stored").doesNotContain(tag);
+            assertThat(acknowledged)
+                    .as("acknowledged before its copy is stored")
+                    .doesNotContain(tag);
         }
 
         @Override
@@ -152,12 +154,15 @@ class SettlementTest implements Route {
     }
 
     private Timer criticalTime() {
-        return registry.get("warren.critical.time").tags("queue", ECHO.queue(), "type", TYPE).timer();
+        return registry.get("warren.critical.time")
+                .tags("queue", ECHO.queue(), "type", TYPE)
+                .timer();
     }
 
     private IncomingEvent event(int bytes, @Nullable Instant at, Map<String, Object> headers) {
         if (settlement == null || acknowledgements == null) {
-            var context = new ServiceContext(ECHO, work -> work.in(CONNECTION), new Inbox(), outbox, new Suspects(), time, relayed::addAll);
+            var context = new ServiceContext(
+                    ECHO, work -> work.in(CONNECTION), new Inbox(), outbox, new Suspects(), time, relayed::addAll);
             var copies = new MessageCopies(context, new Outages(context), time, Duration.ofSeconds(5));
             acknowledgements = new Acknowledgements(time, prefetch);
             settlement = new Settlement(context, time, acknowledgements, copies, new MessageMeters(registry, ECHO));

@@ -61,8 +61,6 @@ class DeadlinesTest {
     }
 
     private List<String> found(Instant now) throws SQLException {
-        return deadlines.find(null, now, 2).stream()
-                .map(Arrival::input)
-                .toList();
+        return deadlines.find(null, now, 2).stream().map(Arrival::input).toList();
     }
 }

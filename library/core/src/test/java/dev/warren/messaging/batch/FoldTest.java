@@ -1,11 +1,11 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.consume.IncomingEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -122,9 +122,7 @@ class FoldTest {
         var told = (Arrival.Event<Append, String>) event(key, word);
         var delivery = told.incoming().delivery();
         var properties = Replays.marked(delivery.properties(), "a run");
-        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()),
-                told.heard(),
-                told.input());
+        return event(new Delivery(null, delivery.envelope(), properties, delivery.body()), told.heard(), told.input());
     }
 
     private static Arrival<Append, String> command(String key, String word) {
@@ -217,8 +215,14 @@ class FoldTest {
         fold.add(event("a", "2"));
         assertThat(withoutSteps(fold)).containsExactly(new Change<>(null, "12"));
         assertThat(fold.unhandled).containsExactly(id(poison), id(contradiction), id(bottomless));
-        assertThat(failures(fold)).filteredOn(Failure::permanent).extracting(Failure::reason).containsExactly("nobody says that");
-        assertThat(failures(fold)).filteredOn(failure -> !failure.permanent()).extracting(Failure::reason).satisfiesExactly(
+        assertThat(failures(fold))
+                .filteredOn(Failure::permanent)
+                .extracting(Failure::reason)
+                .containsExactly("nobody says that");
+        assertThat(failures(fold))
+                .filteredOn(failure -> !failure.permanent())
+                .extracting(Failure::reason)
+                .satisfiesExactly(
                         reason -> assertThat(reason).contains("indigestible"),
                         reason -> assertThat(reason).contains("StackOverflowError"));
     }

@@ -1,9 +1,9 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.publish.OutboxSweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
@@ -76,7 +76,8 @@ class IdlePollingTest implements States<String, String, String> {
     private final Broker broker = new Broker();
     private final Database database = new Database(work -> work.in(CONNECTION), null, outbox, null, publishing);
     private final DeadlineWatch<String, String> deadlines = new DeadlineWatch<>(database, this, broker);
-    private final OutboxSweep sweep = new OutboxSweep(database.transactions(), outbox, broker, Settings.read(OutboxConfiguration.class, (name, type) -> null));
+    private final OutboxSweep sweep = new OutboxSweep(
+            database.transactions(), outbox, broker, Settings.read(OutboxConfiguration.class, (name, type) -> null));
 
     /** Holds ten messages at a time. */
     private static final class Broker extends Outgoing {

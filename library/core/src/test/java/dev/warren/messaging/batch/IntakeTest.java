@@ -1,21 +1,20 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.MessageMeters;
-import dev.warren.internal.publish.OutboxSweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
+import dev.warren.internal.consume.IncomingEvent;
+import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.outbox.Outgoing;
-import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
@@ -58,7 +57,9 @@ class IntakeTest {
                     null,
                     outgoing,
                     new OutboxConfiguration(1, 1, 1, Duration.ofSeconds(1), Duration.ofSeconds(1))),
-            new Outcomes<>(new MessageMeters(new SimpleMeterRegistry(), new Participant("echo-service", "echo", Set.of())), Runnable::run),
+            new Outcomes<>(
+                    new MessageMeters(new SimpleMeterRegistry(), new Participant("echo-service", "echo", Set.of())),
+                    Runnable::run),
             new Hurried(),
             USUAL);
 
@@ -183,7 +184,8 @@ class IntakeTest {
     private void deliver(Channel channel, long tag) {
         var delivery = new Delivery(
                 channel, new Envelope(tag, false, "orders", "order.placed.v1"), new BasicProperties(), new byte[0]);
-        intake.add(new Arrival.Event<>(new IncomingEvent(null, delivery, null, null, Span.getInvalid(), null), "event"));
+        intake.add(
+                new Arrival.Event<>(new IncomingEvent(null, delivery, null, null, Span.getInvalid(), null), "event"));
     }
 
     /** Knows nothing but whether it is open. */

@@ -161,7 +161,13 @@ class DeadLettersIT {
 
         assertThat(letters.redrive(copy.id(), false, "operator").status()).isEqualTo(Status.PARKED);
 
-        var repair = new Edit(copy.version(), Optional.of(handled.body()), Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
+        var repair = new Edit(
+                copy.version(),
+                Optional.of(handled.body()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of());
         letters.edit(copy.id(), repair, "operator");
         letters.redrive(copy.id(), false, "operator");
         awaitStatus(copy.id(), Status.HANDLED);

@@ -11,6 +11,7 @@ import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -152,6 +153,11 @@ class PoisonIT {
                 "bindings/%s/e/asker.events/q/%s".formatted(world.surroundings.vhost(), queue),
                 Map.of("routing_key", type));
         double retried = service.metered("warren.messages.retried");
+        String vhost = world.surroundings.vhost();
+        world.admin.put("queues/%s/copies".formatted(vhost), Map.of("durable", true));
+        world.admin.post(
+                "bindings/%s/e/%s/q/copies".formatted(vhost, TallyService.TALLY.ownExchange()),
+                Map.of("routing_key", TallyService.TALLY.retryQueue(Duration.ofSeconds(10))));
 
         // One postponement is left of the minute that it waits for an instance that consumes it.
         world.publish(new Message(
@@ -162,7 +168,10 @@ class PoisonIT {
                 newer.body()));
 
         GetResponse parked = awaitParked();
-        assertThat(service.metered("warren.messages.retried") - retried).isEqualTo(1);
+        assertThat(world.wire.takeAll("copies"))
+                .extracting(copy -> header(copy, "warren-postponed"))
+                .containsExactly("15");
+        assertThat(service.metered("warren.messages.retried")).isEqualTo(retried);
         assertThat(header(parked, "warren-attempts")).isEqualTo("1");
         assertThat(header(parked, "warren-reason")).contains("does not consume " + type);
     }

@@ -36,6 +36,7 @@ class RoundTripsIT {
     private final UUID other = TallyWorld.aTally();
     private final Channel channel = Forwarding.to(this, Channel.class, call -> switch (call.name()) {
         case "hashCode" -> 1;
+        case "isOpen" -> true;
         default -> null;
     });
 

@@ -98,7 +98,8 @@ final class Allowances {
                 .expireAfter(Expiry.<Allowance, Bucket>accessing((it, bucket) ->
                         Duration.ofSeconds(1 + it.limit().burst() / it.limit().perSecond())))
                 .build(it -> Bucket.builder()
-                        .addLimit(limit -> limit.capacity((long) it.factor() * it.limit().burst())
+                        .addLimit(limit -> limit.capacity(
+                                        (long) it.factor() * it.limit().burst())
                                 .refillGreedy((long) it.factor() * it.limit().perSecond(), Duration.ofSeconds(1)))
                         .withCustomTimePrecision(time)
                         .build());
@@ -124,8 +125,8 @@ final class Allowances {
                 .isPresent();
         String who =
                 caller.map(Caller::name).orElseGet(() -> proxies.asked(request).address());
-        ConsumptionProbe taken = buckets.get(new Allowance(who, isPartOfPage, limits.get()))
-                .tryConsumeAndReturnRemaining(1);
+        ConsumptionProbe taken =
+                buckets.get(new Allowance(who, isPartOfPage, limits.get())).tryConsumeAndReturnRemaining(1);
         return taken.isConsumed() ? null : comeBackIn(taken.getNanosToWaitForRefill());
     }
 

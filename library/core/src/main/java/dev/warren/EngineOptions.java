@@ -1,0 +1,126 @@
+package dev.warren;
+
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.Messaging.Infrastructure;
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.broker.Tls;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.time.DatabaseClock;
+import dev.warren.messaging.tracing.Tracing;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.net.URISyntaxException;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The database, broker and settings that a {@link WarrenBuilder} collects, and the engine that is made of them. */
+final class EngineOptions {
+    private final String service;
+    private final Map<String, Object> settings = new HashMap<>();
+
+    @Nullable
+    DataSource database;
+
+    @Nullable
+    Transactions transactions;
+
+    @Nullable
+    ConnectionFactory broker;
+
+    List<Address> nodes = List.of();
+    MeterRegistry meters = Metrics.globalRegistry;
+    Tracing tracing = Tracing.none();
+
+    EngineOptions(String service) {
+        this.service = service;
+        // The application migrates its own tables, and no administrator is assumed to create its queues.
+        settings.put("messaging.migrations.application-scripts", false);
+        settings.put("messaging.topology.declare", true);
+    }
+
+    static ConnectionFactory connectionFactory(String uri) {
+        var factory = new ConnectionFactory();
+        try {
+            if (!uri.matches("amqps?://.*")) {
+                throw new IllegalArgumentException("it does not begin with amqp:// or amqps://");
+            }
+            Tls.setUri(factory, uri);
+        } catch (URISyntaxException | GeneralSecurityException | IllegalArgumentException e) {
+            // It may hold a password, which is for nobody's log.
+            throw new IllegalArgumentException(
+                    "The broker URI must have the form amqp://user:password@host:5672/vhost or amqps://…: "
+                            + (e instanceof URISyntaxException wrong ? wrong.getReason() : e.getMessage()));
+        }
+        return factory;
+    }
+
+    void set(String setting, Object value) {
+        var type = Messaging.SETTINGS.stream()
+                .flatMap(group -> Settings.of(group).stream())
+                .filter(known -> known.name().equals(setting))
+                .map(known -> MethodType.methodType((Class<?>) rawOf(known.type()))
+                        .wrap()
+                        .returnType())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("Unknown setting: " + setting));
+        if (!type.isInstance(value)) {
+            throw new IllegalArgumentException(
+                    "%s must be of type %s but was %s".formatted(setting, type.getSimpleName(), value));
+        }
+        settings.put(setting, value);
+    }
+
+    <R extends Record> R read(Class<R> group) {
+        return Settings.read(group, (setting, type) -> settings.get(setting));
+    }
+
+    /** Returns the data source for Warren's own statements. */
+    DataSource tables() {
+        return new Schema(read(MessagingConfiguration.class).schema()).on(given(database, "database"));
+    }
+
+    Messaging newEngine() {
+        DataSource tables = given(database, "database");
+        // There may be several services in one process.
+        var ownMeters = new CompositeMeterRegistry();
+        ownMeters.config().commonTags("service", service);
+        ownMeters.add(meters).add(new Statistics.Meters());
+        return new Messaging(
+                (setting, type) -> settings.get(setting),
+                new Infrastructure(
+                        given(broker, "broker"),
+                        nodes,
+                        tables,
+                        transactions == null ? Transactions.of(tables) : transactions,
+                        List.of(Predecessors.FORGOTTEN),
+                        ownMeters,
+                        tracing,
+                        new DatabaseClock(Clock.systemUTC())));
+    }
+
+    private static Type rawOf(Type type) {
+        return type instanceof ParameterizedType generic ? generic.getRawType() : type;
+    }
+
+    private <T> T given(@Nullable T part, String method) {
+        if (part == null) {
+            throw new IllegalArgumentException(
+                    "%s has no %s. Call .%s(…) before .start()".formatted(service, method, method));
+        }
+        return part;
+    }
+}

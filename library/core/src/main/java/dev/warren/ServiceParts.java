@@ -1,0 +1,140 @@
+package dev.warren;
+
+import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.requests.Requests;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles what a {@link Warren} adds to the engine, and starts and stops it in order. */
+final class ServiceParts {
+    final Messaging messaging;
+    private final boolean ownsEngine;
+    private final CommitWatcher commits;
+    final Publisher publisher;
+    final SagaRuntime sagas;
+    private final List<HandlerDefinition> definitions;
+    private final Repeats repeats;
+    final OpenDeliveries deliveries;
+
+    final Description service;
+    final Messaging.Infrastructure infrastructure;
+    private @Nullable Requests requests;
+    private volatile @Nullable Operations operations;
+
+    /** @param ownsEngine false if a framework has created the engine and closes it */
+    ServiceParts(Description service, Messaging messaging, boolean ownsEngine) {
+        this.service = service;
+        this.messaging = messaging;
+        this.ownsEngine = ownsEngine;
+        infrastructure = messaging.infrastructure();
+        deliveries = OpenDeliveries.of(infrastructure.broker());
+        Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
+        var configuration = messaging.configuration();
+        var messages = new EventMessages<>(
+                service.participant(), service.contract(configuration.versions()), configuration.encoding());
+        commits = new CommitWatcher(infrastructure.database(), relay);
+        publisher = new Publisher(
+                messages,
+                service,
+                commits,
+                Schema.of(infrastructure.database()),
+                infrastructure.clock(),
+                configuration.outbox().claimAge(),
+                relay);
+        sagas = new SagaRuntime(service, messaging, publisher);
+        definitions = service.handlers(
+                Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
+        repeats = new Repeats(
+                service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
+    }
+
+    Messaging serveHandlers() {
+        return sagas.serve(new Handlers.Application(
+                definitions,
+                service.consumeInterceptors,
+                service.managesTransactions,
+                commits::relayIfCommitted,
+                service.sagas.consumedByHandler().keySet(),
+                sagas::checkRelease));
+    }
+
+    void answerRequests() {
+        if (!service.answers.isEmpty()) {
+            messaging.answer(service.requestFormats, service.answers);
+        }
+    }
+
+    /** Blocks until the tables are there; nothing is left running if it fails. */
+    <C> C start(Function<Messaging, C> serve, Duration timeout) throws InterruptedException {
+        try {
+            C commands = serve.apply(messaging);
+            requests();
+            messaging.awaitTables(timeout);
+            answerRequests();
+            heldEvents().keepOrder(() -> awaitBroker(timeout));
+            repeats.start();
+            return commands;
+        } catch (InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        } catch (SQLException e) {
+            close();
+            throw new IllegalStateException("%s cannot start: %s".formatted(service.name, e.getMessage()), e);
+        }
+    }
+
+    synchronized Requests requests() {
+        if (requests == null) {
+            requests = messaging.requests(service.requestFormats);
+        }
+        return requests;
+    }
+
+    HeldEvents heldEvents() {
+        return new HeldEvents(
+                service.participant(),
+                definitions,
+                infrastructure.database(),
+                messaging.runtime().orElseThrow(),
+                infrastructure.clock());
+    }
+
+    synchronized Operations operations() {
+        if (operations == null) {
+            operations = new Operations(service, messaging, definitions);
+        }
+        return operations;
+    }
+
+    void awaitBroker(Duration timeout) throws InterruptedException {
+        String problem = messaging.runtime().orElseThrow().awaitConsuming(timeout);
+        if (problem != null) {
+            throw new IllegalStateException(
+                    "%s did not start consuming within %s: %s".formatted(service.name, timeout, problem));
+        }
+    }
+
+    void close() throws InterruptedException {
+        // First, because handlers publish.
+        if (messaging.handlers().isPresent()) {
+            messaging.handlers().get().close();
+        }
+        if (operations != null) {
+            operations.close();
+        }
+        repeats.close();
+        commits.close();
+        if (ownsEngine) {
+            messaging.close();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.warren.internal.runtime;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.messaging.UntrustedPeerException;
+import dev.warren.messaging.broker.Bindings;
+import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.topology.Declaration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Opens a service's connections to the broker, and declares its topology on each if the service does that. */
+@API(status = INTERNAL)
+public final class BrokerConnector {
+    private final ConnectionFactory broker;
+    private final List<Address> addresses;
+    private final @Nullable Declaration declaration;
+    private final Bindings bindings;
+
+    /** @param declaration null if an administrator creates the exchanges and queues */
+    public BrokerConnector(
+            ConnectionFactory broker, List<Address> addresses, @Nullable Declaration declaration, Bindings bindings) {
+        this.broker = broker;
+        this.addresses = addresses;
+        this.declaration = declaration;
+        this.bindings = bindings;
+    }
+
+    public Link link(String name) {
+        var threads = Executors.newFixedThreadPool(
+                2,
+                Thread.ofPlatform()
+                        .name(name.replace(' ', '-') + "-", 0)
+                        .daemon()
+                        .factory());
+        return new Link(name, connection -> open(threads, connection));
+    }
+
+    private Connection open(ExecutorService threads, String name) throws IOException, TimeoutException {
+        // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
+        // time.
+        var nodes = new ArrayList<>(addresses);
+        Collections.shuffle(nodes);
+        try {
+            Connection connection = Connections.open(broker, threads, nodes, name);
+            if (declaration != null) {
+                declare(declaration, connection);
+            }
+            return connection;
+        } catch (IOException e) {
+            String peer =
+                    addresses.stream().map(Address::toString).collect(Collectors.joining(" or ", "the broker at ", ""));
+            throw UntrustedPeerException.of(peer, e)
+                    .map(IOException.class::cast)
+                    .orElse(e);
+        }
+    }
+
+    private void declare(Declaration declaration, Connection connection) throws IOException {
+        try {
+            bindings.declare(connection);
+            declaration.on(connection);
+        } catch (IOException | RuntimeException e) {
+            connection.abort();
+            throw e;
+        }
+    }
+}
