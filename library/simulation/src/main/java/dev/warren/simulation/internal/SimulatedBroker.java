@@ -113,12 +113,12 @@ public final class SimulatedBroker {
 
         public void acknowledgeAll() {
             if (!unacknowledged.isEmpty()) {
-                acknowledge(unacknowledged.lastKey());
+                acknowledge(unacknowledged.lastKey(), true);
             }
         }
 
-        private void acknowledge(long tag) {
-            var done = unacknowledged.headMap(tag, true);
+        private void acknowledge(long tag, boolean multiple) {
+            var done = unacknowledged.subMap(multiple ? 0 : tag, true, tag, true);
             queue.unacknowledged -= done.size();
             done.clear();
         }
@@ -139,7 +139,7 @@ public final class SimulatedBroker {
                     if (!open) {
                         throw new IOException("the channel is closed");
                     }
-                    acknowledge((long) arguments[0]);
+                    acknowledge((long) arguments[0], (boolean) arguments[1]);
                 }
                 case "abort" -> close();
                 default -> throw Proxies.unknown("channel", method);
