@@ -94,10 +94,12 @@ final class DeadlineWatch<S, I> {
     /**
      * Extends the stored deadlines by the time in which no instance was running. To be called before the first input,
      * whose deadline would otherwise be extended by that time as well.
+     *
+     * @param plain without the application's transaction manager, which may wait until the service has started
      */
-    void countDowntime(Instant now) {
+    void countDowntime(Database plain, Instant now) {
         try {
-            database.run(states, transaction -> extend(transaction, now));
+            plain.run(states, transaction -> extend(transaction, now));
         } catch (SQLException | RuntimeException e) {
             log.warn("Deadlines could not be extended by the downtime yet: {}", Failures.reason(e));
         }

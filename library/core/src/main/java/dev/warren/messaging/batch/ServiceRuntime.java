@@ -244,7 +244,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     public void open() {
         if (!isOpen) {
             decider.ifPresent(it -> {
-                it.deadlines.countDowntime(resources.machine().now());
+                it.deadlines.countDowntime(
+                        Database.of(Transactions.of(resources.database())),
+                        resources.machine().now());
                 it.intake.open();
             });
             isOpen = true;

@@ -141,7 +141,7 @@ class IdlePollingTest implements States<String, String, String> {
     void a_deadline_that_is_set_after_the_start_is_not_extended_by_the_downtime() throws SQLException {
         now = published.plus(Duration.ofDays(7));
 
-        deadlines.countDowntime(now);
+        deadlines.countDowntime(database, now);
         assertThat(extension).isEqualTo(Duration.ofDays(7));
 
         pass(10);
