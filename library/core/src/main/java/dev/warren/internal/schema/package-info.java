@@ -1,4 +1,4 @@
-/** Directs Warren's statements to the database schema in {@code messaging.schema}. Not API. */
+/** Statements about Warren's tables, and the database schema that they go to. Not API. */
 @NullMarked
 package dev.warren.internal.schema;
 

@@ -129,7 +129,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             }
             effects.ifPresent(runner -> fold.effects.forEach(runner::start));
             Instant committed = machine.now();
-            outcomes.tell(fold, batch.size());
+            outcomes.report(fold, batch.size());
             fold.failedDeadlines().forEach(deadline -> deadlines.passOver(deadline, committed));
             if (!batch.isEmpty()) {
                 watch.decided(fold.changes(), committed);

@@ -27,7 +27,7 @@ final class Outcomes<I, S> {
     }
 
     /** Reports a whole batch; those who wait come first. */
-    void tell(Fold<?, S, I, ?> fold, int batchSize) {
+    void report(Fold<?, S, I, ?> fold, int batchSize) {
         fold.outcomes.forEach(this::answer);
         if (batchSize > 0) {
             meters.batchSize.record(batchSize);

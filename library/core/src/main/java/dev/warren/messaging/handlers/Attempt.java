@@ -31,7 +31,7 @@ final class Attempt {
     private final Environment environment;
     private final Invoker invoker;
     private final List<Task> tasks;
-    private final @Nullable Pipeline pipeline;
+    private final @Nullable TransactionChain chain;
     private final Turns turns;
 
     /** By task, once the transaction is committed. Empty if the batch ran out of time before it, or the service stops. */
@@ -57,9 +57,9 @@ final class Attempt {
 
     private @Nullable Throwable thrown;
 
-    /** @param pipeline null to use the service's transactions */
-    Attempt(Environment environment, Invoker invoker, List<Task> tasks, @Nullable Pipeline pipeline) {
-        this.pipeline = pipeline;
+    /** @param chain null to use the service's transactions */
+    Attempt(Environment environment, Invoker invoker, List<Task> tasks, @Nullable TransactionChain chain) {
+        this.chain = chain;
         this.environment = environment;
         this.invoker = invoker;
         this.tasks = tasks;
@@ -77,10 +77,10 @@ final class Attempt {
     private @Nullable Throwable commit() {
         connecting = true;
         try {
-            if (pipeline == null) {
+            if (chain == null) {
                 environment.transact(transaction -> inTransaction(transaction, null));
             } else {
-                pipeline.transact(this::inTransaction);
+                chain.transact(this::inTransaction);
             }
         } catch (Throwable e) {
             return thrown != null ? thrown : e;

@@ -1,6 +1,7 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Inbox;
@@ -35,14 +36,8 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
     /** PostgreSQL truncates the setting to 63 bytes. */
     private static final int LONGEST_PART = 30;
 
-    private static final String RETURNING = """
-             on conflict do nothing
-            returning message_id, xmin::text as transaction, set_config('application_name', ?, true)""";
-    private static final String ONE = "insert into /*warren.*/inbox (handled_at, message_id) values (?, ?)" + RETURNING;
-    /** Sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */
-    private static final String MANY =
-            "insert into /*warren.*/inbox (handled_at, message_id) select ?, id from unnest(?::uuid[]) as id order by id"
-                    + RETURNING;
+    /** Added to what the insert returns. */
+    private static final String MARK = ", xmin::text as transaction, set_config('application_name', ?, true)";
 
     static Claim insert(Connection transaction, List<Task> tasks, Instant now) throws SQLException {
         String session = applicationName(transaction);
@@ -50,7 +45,7 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
         boolean one = tasks.size() == 1;
         var rows = Sql.select(
                 transaction,
-                one ? ONE : MANY,
+                (one ? InboxInsert.ONE : InboxInsert.MANY) + MARK,
                 row -> Map.entry(row.id("message_id"), row.text("transaction")),
                 now,
                 one ? tasks.getFirst().inboxId() : Sql.array("uuid", tasks, Task::inboxId),
@@ -62,7 +57,7 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
     /** Commits, begins the next transaction and inserts a row in it, all in one round trip. */
     static Claim afterCommit(Connection connection, Task task, String session, Instant now) throws SQLException {
         String marker = marker(session, task);
-        try (var statements = connection.prepareStatement("commit; begin; " + ONE)) {
+        try (var statements = connection.prepareStatement("commit; begin; " + InboxInsert.ONE + MARK)) {
             statements.setObject(1, now.atOffset(ZoneOffset.UTC));
             statements.setObject(2, task.inboxId());
             statements.setString(3, marker);

@@ -118,11 +118,11 @@ final class Executions {
     }
 
     /** As {@link #alone}, for a transactional handler whose thread already holds one of its connections. */
-    void inTransaction(Task task, @Nullable Pipeline pipeline) throws AbandonedException {
+    void inTransaction(Task task, @Nullable TransactionChain chain) throws AbandonedException {
         var backoff = Outages.newBackoff();
         int calls = 0;
         while (!invoker.isStopping()) {
-            var attempt = new Attempt(environment, invoker, List.of(task), pipeline);
+            var attempt = new Attempt(environment, invoker, List.of(task), chain);
             Throwable failure = attempt.run();
             if (failure == null) {
                 settle(attempt, List.of(task));

@@ -123,10 +123,10 @@ public final class Handlers implements QueueConsumer {
         invoker = new Invoker(application.interceptors(), monitor, stopping);
         var executions = new Executions(
                 environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
-        var pipelined = Optional.of(environment)
+        var chained = Optional.of(environment)
                 .filter(it -> !application.managesTransactions()
                         && application.interceptors().isEmpty());
-        var shared = new Workers.Shared(executions, queues::isPaused, pipelined);
+        var shared = new Workers.Shared(executions, queues::isPaused, chained);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {

@@ -23,9 +23,9 @@ final class Workers implements Executor {
     /**
      * What all groups of workers use.
      *
-     * @param pipelined set if transactions may run in a {@link Pipeline}
+     * @param chained set if transactions may run in a {@link TransactionChain}
      */
-    record Shared(Executions executions, Predicate<String> isPaused, Optional<Environment> pipelined) {}
+    record Shared(Executions executions, Predicate<String> isPaused, Optional<Environment> chained) {}
 
     final Backlog backlog = new Backlog();
     final AtomicLong arrivals = new AtomicLong();
@@ -131,8 +131,8 @@ final class Workers implements Executor {
 
     private void handle(Task task) throws AbandonedException {
         addToLogContext(task);
-        if (!isPaused(task) && shared.pipelined().isPresent() && Pipeline.accepts(task)) {
-            handleWithFollowing(task, shared.pipelined().get());
+        if (!isPaused(task) && shared.chained().isPresent() && TransactionChain.accepts(task)) {
+            handleWithFollowing(task, shared.chained().get());
         } else if (!isPaused(task)) {
             shared.executions().alone(task, connections);
         } else {
@@ -142,12 +142,12 @@ final class Workers implements Executor {
 
     private void handleWithFollowing(Task first, Environment environment) throws AbandonedException {
         connections.acquire();
-        try (var pipeline = new Pipeline(environment, backlog, task -> !task.isStale() && !isPaused(task))) {
-            shared.executions().inTransaction(first, pipeline);
-            for (Task task = pipeline.next(); task != null; task = pipeline.next()) {
+        try (var chain = new TransactionChain(environment, backlog, task -> !task.isStale() && !isPaused(task))) {
+            shared.executions().inTransaction(first, chain);
+            for (Task task = chain.next(); task != null; task = chain.next()) {
                 addToLogContext(task);
                 try {
-                    shared.executions().inTransaction(task, pipeline);
+                    shared.executions().inTransaction(task, chain);
                 } catch (RuntimeException | Error e) {
                     Link.abort(task.delivery().channel());
                     throw e;

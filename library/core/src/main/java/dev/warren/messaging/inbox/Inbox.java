@@ -2,6 +2,7 @@ package dev.warren.messaging.inbox;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.schema.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,16 +21,6 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public class Inbox {
 
-    /** The ids go in sorted, so that two instances that share duplicates wait for each other instead of deadlocking. */
-    private static final String INSERT = """
-            insert into /*warren.*/inbox (message_id, handled_at)
-            select id, ? from unnest(?::uuid[]) as id order by id
-            on conflict do nothing
-            returning message_id""";
-
-    private static final String INSERT_ONE =
-            "insert into /*warren.*/inbox (handled_at, message_id) values (?, ?) on conflict do nothing returning message_id";
-
     /** Records ids as handled and returns those that were not there before. */
     public Set<UUID> insert(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
         return deferInsert(transaction, ids, now).get();
@@ -44,8 +35,8 @@ public class Inbox {
         Sql.Reader<UUID> id = row -> row.id("message_id");
         var inserted = ids.size() == 1
                 ? Sql.deferSelect(
-                        transaction, INSERT_ONE, id, now, ids.iterator().next())
-                : Sql.deferSelect(transaction, INSERT, id, now, Sql.ids(ids));
+                        transaction, InboxInsert.ONE, id, now, ids.iterator().next())
+                : Sql.deferSelect(transaction, InboxInsert.MANY, id, now, Sql.ids(ids));
         return () -> new HashSet<>(inserted.get());
     }
 

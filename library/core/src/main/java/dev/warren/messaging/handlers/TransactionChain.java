@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It works only where Warren itself commits, and where no interceptor has to run between two transactions. It belongs to
  * the thread that created it.
  */
-final class Pipeline implements AutoCloseable {
+final class TransactionChain implements AutoCloseable {
 
     /** After this the connection goes back to the pool, and other groups of threads get their turn at it. */
     private static final Duration LONGEST = Duration.ofMillis(100);
@@ -31,13 +31,13 @@ final class Pipeline implements AutoCloseable {
     private @Nullable Claimed next;
     private boolean handedOver;
 
-    Pipeline(Environment environment, Backlog backlog, Predicate<Task> mayStart) {
+    TransactionChain(Environment environment, Backlog backlog, Predicate<Task> mayStart) {
         this.environment = environment;
         this.backlog = backlog;
         this.mayStart = mayStart;
     }
 
-    /** Ordered events are left out, because the next one about their subject waits until the pipeline has ended. */
+    /** Ordered events are left out, because the next one about their subject waits until the chain has ended. */
     static boolean accepts(Task task) {
         var execution = task.handler().execution();
         return execution.transactional()
