@@ -1,7 +1,6 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
@@ -18,7 +17,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,8 +75,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         var inputs = arrivals.stream().map(Arrival::input).toList();
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);
-        withoutDuplicates(batch, fresh.get(), it -> fold.settlements.add(Map.entry(it, Outcome.Done.DUPLICATE)))
-                .forEach(fold::add);
+        withoutDuplicates(batch, fresh.get(), fold::addDuplicate).forEach(fold::add);
         due.forEach(fold::add);
         database.inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
@@ -106,13 +103,12 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         return ids;
     }
 
-    /** The batch without the events whose effect is committed already, or that the batch holds twice. */
+    /** The batch without the events whose effect is committed already. */
     private List<Arrival<I, S>> withoutDuplicates(
             List<Arrival<I, S>> batch, Set<UUID> fresh, Consumer<IncomingEvent> duplicates) {
-        var left = new HashSet<>(fresh);
         var others = new ArrayList<Arrival<I, S>>();
         for (var arrival : batch) {
-            if (arrival instanceof Arrival.Event<I, S> event && !left.remove(event.inboxId())) {
+            if (arrival instanceof Arrival.Event<I, S> event && !fresh.contains(event.inboxId())) {
                 duplicates.accept(event.incoming());
             } else {
                 others.add(arrival);

@@ -22,9 +22,12 @@ import io.opentelemetry.api.trace.SpanContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +74,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
 
     final List<Message> out = new ArrayList<>();
     /** Messages that are tried later, parked or left alone: the inbox must not hold them. */
-    final List<UUID> unhandled = new ArrayList<>();
+    final Set<UUID> unhandled = new LinkedHashSet<>();
+
+    private final Set<UUID> handled = new HashSet<>();
 
     /** What became of each event, to be settled after the commit. */
     final List<Map.Entry<IncomingEvent, Outcome>> settlements = new ArrayList<>();
@@ -92,7 +97,19 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         this.now = now;
     }
 
+    void addDuplicate(IncomingEvent event) {
+        settlements.add(Map.entry(event, Outcome.Done.DUPLICATE));
+    }
+
+    /**
+     * A second copy of an event is a duplicate only if the first was handled. The first may have come on a channel that
+     * is closed, so nothing would retry it.
+     */
     void add(Arrival<I, S> arrival) {
+        if (arrival instanceof Arrival.Event<I, S> event && handled.contains(event.inboxId())) {
+            addDuplicate(event.incoming());
+            return;
+        }
         try {
             I input = arrival.input();
             K key = decider.key(input);
@@ -178,7 +195,10 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     private void settle(Arrival<I, S> arrival, Outcome outcome) {
         if (arrival instanceof Arrival.Event<I, S> event) {
             settlements.add(Map.entry(event.incoming(), outcome));
-            if (outcome != Outcome.Done.HANDLED) {
+            if (outcome == Outcome.Done.HANDLED) {
+                handled.add(event.inboxId());
+                unhandled.remove(event.inboxId());
+            } else {
                 unhandled.add(event.inboxId());
             }
         }

@@ -228,6 +228,23 @@ class FoldTest {
     }
 
     @Test
+    void a_second_copy_in_a_batch_is_a_duplicate_only_if_the_first_was_handled() {
+        var fold = fold(Map.of());
+        var poison = event("a", "poison");
+        var failsOnce = (Arrival.Event<Append, String>) event("b", "poison");
+        var succeeds = new Arrival.Event<Append, String>(failsOnce.incoming(), new Append("b", "1"));
+
+        List.of(poison, poison, failsOnce, succeeds, succeeds).forEach(fold::add);
+
+        assertThat(failures(fold)).hasSize(3);
+        assertThat(fold.settlements.subList(3, 5))
+                .extracting(Map.Entry::getValue)
+                .containsExactly(Outcome.Done.HANDLED, Outcome.Done.DUPLICATE);
+        assertThat(fold.unhandled).containsExactly(id(poison));
+        assertThat(withoutSteps(fold)).containsExactly(new Change<>(null, "1"));
+    }
+
+    @Test
     void a_command_that_fails_is_answered_and_nothing_is_parked() {
         var fold = fold(Map.of());
         fold.add(command("a", "poison"));
