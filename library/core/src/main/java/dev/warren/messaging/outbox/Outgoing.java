@@ -126,7 +126,8 @@ public abstract class Outgoing {
         return ids;
     }
 
-    /** The rows of confirmed messages could not be deleted; they are handed out again. */
+    /** @deprecated The sweep keeps the ids of confirmed messages until their rows are deleted. */
+    @Deprecated
     public void putBack(List<UUID> undeleted) {
         confirmed.addAll(undeleted);
     }

@@ -103,12 +103,14 @@ enum Mutant {
             };
         }
     }),
-    LOSES_CONFIRMS_OF_A_FAILED_COMMIT(new Parts() {
+    LOSES_CONFIRMS(new Parts() {
         @Override
         public SimulatedRelay relay(Chance chance, SimulatedBroker broker) {
             return new SimulatedRelay(chance, broker) {
                 @Override
-                public void putBack(List<UUID> undeleted) {}
+                public List<UUID> takeConfirmed() {
+                    return super.takeConfirmed().stream().limit(1).toList();
+                }
             };
         }
     }),
