@@ -11,12 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files and the environment of a private node, all inside its folder. */
 record RabbitNodeFiles(Path folder) {
     private static final int SHOWN = 12;
+
+    /** Group 1 starts every error line of the Erlang process that reports the crash. */
+    private static final Pattern CRASHED_REQUEST =
+            Pattern.compile("(\\[error] <[\\d.]+>).*(?:cowboy_stream_h:request_process|had its request process)");
+
     private static final String PRELOAD = "preload.erl";
 
     Path log() {
@@ -134,8 +140,13 @@ record RabbitNodeFiles(Path folder) {
     /** What matters of the last start: the broker's first errors if it named any, otherwise its last lines. */
     String whatWentWrong() {
         List<String> lines = lines(log());
+        // Polling a node that is still starting can crash a request of its management API, which is not the cause.
+        List<String> requests = lines.stream()
+                .flatMap(line -> CRASHED_REQUEST.matcher(line).results())
+                .map(match -> match.group(1))
+                .toList();
         List<String> errors = lines.stream()
-                .filter(line -> line.contains("[error]"))
+                .filter(line -> line.contains("[error]") && requests.stream().noneMatch(line::contains))
                 .limit(SHOWN)
                 .toList();
         List<String> last = lines.subList(Math.max(0, lines.size() - SHOWN), lines.size());
