@@ -63,6 +63,7 @@ final class BoundedFrames extends SocketFrameHandler {
 
     private final int largest;
     private final Unacknowledged unacknowledged;
+    private final SocketWatchdog watchdog;
 
     /** Only on the connection's thread. */
     private final Map<Integer, Arriving> arriving = new HashMap<>();
@@ -86,6 +87,11 @@ final class BoundedFrames extends SocketFrameHandler {
         super(socket, shutdown, LARGEST_FRAME);
         this.largest = largest;
         this.unacknowledged = unacknowledged;
+        this.watchdog = new SocketWatchdog(socket);
+    }
+
+    SocketWatchdog watchdog() {
+        return watchdog;
     }
 
     /** Older clients never call this, and keep the limit that the constructor set. */
@@ -101,6 +107,7 @@ final class BoundedFrames extends SocketFrameHandler {
             if (frame == null) {
                 return null;
             }
+            watchdog.frameRead();
             receive(frame);
         }
         return ready.isEmpty() ? NOTHING : ready.remove();
@@ -172,6 +179,15 @@ final class BoundedFrames extends SocketFrameHandler {
 
     @Override
     public void writeFrame(Frame frame) throws IOException {
+        watchdog.writeStarted();
+        try {
+            write(frame);
+        } finally {
+            watchdog.writeEnded();
+        }
+    }
+
+    private void write(Frame frame) throws IOException {
         int method = method(frame);
         if (method == PUBLISH || Frames.type(frame) == AMQP.FRAME_HEADER || Frames.type(frame) == AMQP.FRAME_BODY) {
             super.writeFrame(frame);
@@ -209,7 +225,12 @@ final class BoundedFrames extends SocketFrameHandler {
     @Override
     public void flush(@Nullable WriteListener listener) throws IOException {
         if (Thread.currentThread() != gathering) {
-            super.flush(listener);
+            watchdog.writeStarted();
+            try {
+                super.flush(listener);
+            } finally {
+                watchdog.writeEnded();
+            }
         }
     }
 
@@ -218,12 +239,15 @@ final class BoundedFrames extends SocketFrameHandler {
         if (OLDER_FLUSH == null) {
             flush(null);
         } else if (Thread.currentThread() != gathering) {
+            watchdog.writeStarted();
             try {
                 OLDER_FLUSH.invokeExact(this);
             } catch (IOException | RuntimeException | Error e) {
                 throw e;
             } catch (Throwable e) {
                 throw new IOException("Could not flush the connection to the broker", e);
+            } finally {
+                watchdog.writeEnded();
             }
         }
     }

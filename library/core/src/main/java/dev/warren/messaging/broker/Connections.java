@@ -14,6 +14,7 @@ import com.rabbitmq.client.impl.SocketFrameHandlerFactory;
 import com.rabbitmq.client.observation.ObservationCollector;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,10 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connections whose memory is bounded whatever waits in the queues that they consume: bodies above {@link MessageSize#LARGEST_BODY} come as their
- * first part, and large ones together take no more than {@link MessageSize#room()}.
+ * first part, and large ones together take no more than {@link MessageSize#room()}. Every wait on them has a deadline, whatever
+ * the factory's settings are.
  */
 @API(status = INTERNAL)
 public final class Connections {
+
+    /** The client gives up after 2.25 intervals, and the broker releases the deliveries after at most three. */
+    private static final int LONGEST_HEARTBEAT_SECONDS = 15;
+
+    private static final int LONGEST_CONNECT_MILLIS = 10_000;
+    private static final int LONGEST_REPLY_MILLIS = 30_000;
 
     private Connections() {}
 
@@ -65,22 +73,54 @@ public final class Connections {
             ConnectionFactory factory, @Nullable ExecutorService threads, List<Address> addresses, String name)
             throws IOException, TimeoutException {
         Tls.requireVerification(factory);
+        var limited = withDeadlines(factory);
         if (factory.isSSL() && factory.getSocketFactory() == null) {
-            // It has a way of its own to make sockets and tells nobody: the client's limits have to do.
-            return factory.newConnection(threads, addresses, name);
+            return openByClient(limited, threads, addresses, name);
         }
         var candidates = addresses.size() == 1
                 ? new DnsRecordIpAddressResolver(addresses.getFirst(), factory.isSSL()).getAddresses()
                 : addresses;
         for (var address = candidates.iterator(); ; ) {
             try {
-                return open(factory, threads, address.next(), name, MessageSize.room());
+                return open(limited, threads, address.next(), name, MessageSize.room());
             } catch (IOException | TimeoutException e) {
                 if (!address.hasNext()) {
                     throw e;
                 }
             }
         }
+    }
+
+    private static ConnectionFactory withDeadlines(ConnectionFactory factory) {
+        var copy = factory.clone();
+        copy.setRequestedHeartbeat(atMost(LONGEST_HEARTBEAT_SECONDS, factory.getRequestedHeartbeat()));
+        copy.setConnectionTimeout(atMost(LONGEST_CONNECT_MILLIS, factory.getConnectionTimeout()));
+        copy.setHandshakeTimeout(atMost(LONGEST_REPLY_MILLIS, factory.getHandshakeTimeout()));
+        copy.setChannelRpcTimeout(atMost(LONGEST_REPLY_MILLIS, factory.getChannelRpcTimeout()));
+        // Without the capabilities, the broker reports no alarm, and a blocked connection looks like a dead one.
+        var properties = new HashMap<>(factory.getClientProperties());
+        properties.put("capabilities", AMQConnection.defaultClientProperties().get("capabilities"));
+        copy.setClientProperties(properties);
+        return copy;
+    }
+
+    /** For the client, zero means no limit. */
+    private static int atMost(int limit, int configured) {
+        return configured <= 0 ? limit : Math.min(limit, configured);
+    }
+
+    /** A factory does not reveal its {@code SslContextFactory}, so only the client can create these sockets. */
+    private static Connection openByClient(
+            ConnectionFactory factory, @Nullable ExecutorService threads, List<Address> addresses, String name)
+            throws IOException, TimeoutException {
+        var sockets = new ArrayList<Socket>();
+        factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(sockets::add));
+        Connection connection = factory.newConnection(threads, addresses, name);
+        // NIO and Netty have no such socket, and their writes have a timeout.
+        if (!sockets.isEmpty()) {
+            new SocketWatchdog(sockets.getLast()).watch(connection);
+        }
+        return connection;
     }
 
     /**
@@ -126,9 +166,10 @@ public final class Connections {
                                 new Unacknowledged(room, System::nanoTime));
                     }
                 };
-        var connection =
-                new AMQConnection(parameters, sockets.create(address, name), metrics, ObservationCollector.NO_OP);
+        var frames = (BoundedFrames) sockets.create(address, name);
+        var connection = new AMQConnection(parameters, frames, metrics, ObservationCollector.NO_OP);
         connection.start();
+        frames.watchdog().watch(connection);
         metrics.newConnection(connection);
         return connection;
     }

@@ -55,6 +55,7 @@ public final class Link implements AutoCloseable {
     private @Nullable Connection connection;
     private String trouble = "not connected yet";
     private volatile boolean blocked;
+    private volatile @Nullable Long unblockedAt;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
 
     public Link(String name, Opener opener) {
@@ -130,6 +131,15 @@ public final class Link implements AutoCloseable {
         return blocked;
     }
 
+    /** Returns whether the broker blocks the connection now, or has done so within the given time. */
+    public boolean wasBlockedWithin(Duration time) {
+        if (blocked) {
+            return true;
+        }
+        Long at = unblockedAt;
+        return at != null && System.nanoTime() - at < time.toNanos();
+    }
+
     private boolean isOpen() {
         return connection != null && connection.isOpen();
     }
@@ -173,6 +183,7 @@ public final class Link implements AutoCloseable {
                             why);
                 },
                 () -> {
+                    unblockedAt = System.nanoTime();
                     blocked = false;
                     log.info("The broker has unblocked connection {} and accepts messages again", name);
                 });

@@ -131,6 +131,11 @@ public final class Relay extends Outgoing implements AutoCloseable {
             }
             long since = System.nanoTime();
             try {
+                if (link.isBlocked()) {
+                    // The broker would not answer the request for a channel.
+                    awaitUnblocked();
+                    continue;
+                }
                 if (connection != admitted) {
                     JournalGate.await(connection, closing);
                     admitted = connection;
@@ -138,11 +143,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 publishOn(connection);
                 backoff.reset();
             } catch (TimeoutException e) {
-                // A connection that is half open says nothing for minutes; a new one tells.
                 log.warn(
                         "The outbox relay reconnects to the broker and will publish unconfirmed messages again: {}",
                         e.getMessage());
-                connection.abort(2000);
             } catch (IOException | RuntimeException | Error e) {
                 // Whatever it was, this is the only thread that publishes.
                 log.warn(
@@ -179,6 +182,10 @@ public final class Relay extends Outgoing implements AutoCloseable {
             if (!careful) {
                 link.close();
             }
+        } catch (TimeoutException e) {
+            // The connection may be half open, and then each channel would wait ten seconds to close.
+            connection.abort(2000);
+            throw e;
         } finally {
             lanes = List.of();
             // A confirm that comes late must find no channel: on a reused one it would confirm another message.
@@ -207,11 +214,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private void publishNext() throws IOException, InterruptedException, TimeoutException {
         if (link.isBlocked()) {
             // Written on, messages would fill the socket until the write blocks, and with it every attempt to close.
-            lanes.forEach(lane -> lane.flight().excuse());
-            if (Waits.happens(closing, TICK)) {
-                throw new IOException(
-                        "the broker is blocking publishers at shutdown; the remaining messages stay in the outbox");
-            }
+            awaitUnblocked();
             return;
         }
         check();
@@ -236,11 +239,22 @@ public final class Relay extends Outgoing implements AutoCloseable {
         }
     }
 
+    private void awaitUnblocked() throws IOException, InterruptedException {
+        if (Waits.happens(closing, TICK)) {
+            throw new IOException(
+                    "the broker is blocking publishers at shutdown; the remaining messages stay in the outbox");
+        }
+    }
+
     private void check() throws IOException, TimeoutException {
         for (Lane lane : lanes) {
             if (!lane.channel().isOpen()) {
                 throw new IOException("the channel is closed: "
                         + lane.channel().getCloseReason().getMessage());
+            }
+            // This thread may have spent the whole alarm in a write.
+            if (link.wasBlockedWithin(settings.confirmTimeout())) {
+                lane.flight().excuse();
             }
             lane.flight().failIfOlderThan(settings.confirmTimeout());
         }
