@@ -141,10 +141,7 @@ public record Participant(
         return name + ".events";
     }
 
-    /**
-     * Returns the name of a handler's dedicated quorum queue. The name ends in {@code .events}, so the broker policy
-     * for event queues applies to it.
-     */
+    /** Returns the name of a handler's dedicated quorum queue. */
     public String handlerQueue(String handler) {
         return name + ".handler." + handler + ".events";
     }

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,24 +43,44 @@ public final class Definitions {
 
     private final ObjectNode root = JsonNodeFactory.instance.objectNode();
     private final String vhost;
+    private final boolean hasJournal;
 
-    private Definitions(String vhost) {
+    private Definitions(String vhost, boolean hasJournal) {
         this.vhost = vhost;
+        this.hasJournal = hasJournal;
     }
 
     /**
-     * Everything that the participants need.
+     * Everything that the participants need, including a virtual host of their own and the journal.
      *
      * @param spoken every event type that may be said; those of speakers outside {@code participants} get their exchange too
      * @param personal types with personal data: kept out of the journal
      * @return JSON, indented, in a stable order
      */
     public static String of(String vhost, List<Participant> participants, Set<String> spoken, Set<String> personal) {
-        return new Definitions(vhost).build(participants, spoken, personal);
+        var definitions = new Definitions(vhost, true);
+        definitions.root.putArray("vhosts").addObject().put("name", vhost);
+        return definitions.build(participants, spoken, personal);
+    }
+
+    /**
+     * Everything that one service needs in an existing virtual host. The virtual host is not listed, because an import
+     * would reset its description, tags and default queue type.
+     *
+     * @param journal whether the journal keeps the service's events; if not, only a service that reads it has the stream
+     */
+    public static String of(String vhost, Participant service, Contract<?> contract, boolean journal) {
+        var types = contract.types().stream()
+                .filter(type -> journal || service.publishes(type))
+                .collect(Collectors.toSet());
+        var unjournalled = types.stream()
+                .filter(type -> !journal || !service.isJournalled(type, contract.privacy()))
+                .collect(Collectors.toSet());
+        return new Definitions(vhost, journal || service.readsJournal() || service.catchesUp())
+                .build(List.of(service), types, unjournalled);
     }
 
     private String build(List<Participant> participants, Set<String> spoken, Set<String> personal) {
-        root.putArray("vhosts").addObject().put("name", vhost);
         List.of("users", "permissions", "exchanges", "queues", "bindings", "policies")
                 .forEach(root::putArray);
         var external = participants.stream()
@@ -72,22 +93,15 @@ public final class Definitions {
         exchange(REGISTRY, "fanout");
         exchange(REQUESTS, "direct");
         exchange(REPLIES, "direct");
-        queue(JOURNAL, "stream");
-        policy("journal", "^events\\.journal$")
-                .put("max-length-bytes", 5_000_000_000L)
-                .put("max-age", "7D");
+        if (hasJournal) {
+            queue(JOURNAL, "stream", settings().put("max-length-bytes", 5_000_000_000L).put("max-age", "7D"));
+        }
         for (String type : new TreeSet<>(internal)) {
             if (!personal.contains(type)) {
                 binding(Participant.exchangeOf(type), JOURNAL, type);
             }
         }
         participants.forEach(this::add);
-        // The oldest goes first: its caller is the nearest to giving up.
-        policy("requests", "\\.requests$")
-                .put("message-ttl", LONGEST_REQUEST_MILLIS)
-                .put("max-length", MOST_REQUESTS)
-                .put("overflow", "drop-head");
-        policy("events", "\\.events(\\.dead)?$").put("delivery-limit", DELIVERY_LIMIT);
         return root.toPrettyString() + "\n";
     }
 
@@ -105,11 +119,11 @@ public final class Definitions {
         root.withArray("users").addObject().put("name", participant.name()).put("tags", "management");
         permission(participant);
         exchange(participant.ownExchange(), "direct");
-        queue(participant.queue(), "quorum");
-        queue(participant.deadQueue(), "quorum");
+        queue(participant.queue(), "quorum", lossless());
+        queue(participant.deadQueue(), "quorum", lossless());
         for (String queue : participant.queues().keySet()) {
             if (!queue.equals(participant.queue())) {
-                queue(queue, "quorum");
+                queue(queue, "quorum", lossless());
             }
             participant.bindings(queue).forEach(it -> binding(it.exchange(), queue, it.routingKey()));
             own(participant, queue);
@@ -117,7 +131,7 @@ public final class Definitions {
         // The service binds them, so that a missing exchange stops only the queue that depends on it.
         participant.routes().queues().stream()
                 .filter(queue -> !participant.routes().bindings(queue).isEmpty())
-                .forEach(queue -> queue(queue, "quorum"));
+                .forEach(queue -> queue(queue, "quorum", lossless()));
         own(participant, participant.deadQueue());
         if (participant.catchesUp()) {
             // Where it puts its bookmark.
@@ -128,8 +142,12 @@ public final class Definitions {
         }
         if (!participant.answers().isEmpty()) {
             // Nobody waits longer for an answer than for an election: a copy on other nodes and on disk would outlive
-            // its worth.
-            queue(participant.requestQueue(), "classic");
+            // its worth. The oldest request is dropped first, because its caller is the nearest to giving up.
+            var limits = settings()
+                    .put("message-ttl", LONGEST_REQUEST_MILLIS)
+                    .put("max-length", MOST_REQUESTS)
+                    .put("overflow", "drop-head");
+            queue(participant.requestQueue(), "classic", limits);
             new TreeSet<>(participant.answers()).forEach(type -> binding(REQUESTS, participant.requestQueue(), type));
         }
     }
@@ -141,15 +159,22 @@ public final class Definitions {
     /** What has waited goes back to the service's queue. Without at-least-once a crash of the broker at this moment would lose it. */
     private void waiting(Participant participant, Duration queueDelay) {
         String queue = participant.retryQueue(queueDelay);
-        queue(queue, "quorum");
-        own(participant, queue);
-        policy(queue, "^" + escaped(queue) + "$")
+        var expiry = lossless()
                 .put("message-ttl", queueDelay.toMillis())
                 .put("dead-letter-exchange", participant.ownExchange())
                 .put("dead-letter-routing-key", participant.queue())
-                .put("dead-letter-strategy", "at-least-once")
-                .put("overflow", "reject-publish")
-                .put("delivery-limit", DELIVERY_LIMIT);
+                .put("dead-letter-strategy", "at-least-once");
+        queue(queue, "quorum", expiry);
+        own(participant, queue);
+    }
+
+    /** If another policy limits the queue's length, the queue refuses new messages instead of dropping old ones. */
+    private static ObjectNode lossless() {
+        return settings().put("overflow", "reject-publish").put("delivery-limit", DELIVERY_LIMIT);
+    }
+
+    private static ObjectNode settings() {
+        return JsonNodeFactory.instance.objectNode();
     }
 
     /**
@@ -162,7 +187,10 @@ public final class Definitions {
         boolean answers = !participant.answers().isEmpty();
         var write = new ArrayList<>(participant.exchanges());
         write.addAll(List.of(participant.ownExchange(), REGISTRY, REQUESTS, participant.queue()));
-        var read = new ArrayList<>(List.of(participant.queue(), participant.deadQueue(), REGISTRY, REPLIES, JOURNAL));
+        var read = new ArrayList<>(List.of(participant.queue(), participant.deadQueue(), REGISTRY, REPLIES));
+        if (hasJournal) {
+            read.add(JOURNAL);
+        }
         for (String queue : participant.queues().keySet()) {
             if (!queue.equals(participant.queue())) {
                 write.add(queue);
@@ -220,13 +248,22 @@ public final class Definitions {
                 .putObject("arguments");
     }
 
-    /** The type is the only argument: whatever may change one day is a policy, because arguments of a queue never can. */
-    private void queue(String name, String type) {
-        add("queues", "name", name)
+    /**
+     * The settings are arguments, which apply whichever policy wins. They are also a policy for this queue alone,
+     * because a queue that exists without them cannot change its arguments.
+     */
+    private void queue(String name, String type, ObjectNode settings) {
+        ObjectNode arguments = add("queues", "name", name)
                 .put("durable", true)
                 .put("auto_delete", false)
                 .putObject("arguments")
                 .put("x-queue-type", type);
+        settings.properties().forEach(it -> arguments.set("x-" + it.getKey(), it.getValue()));
+        add("policies", "name", name)
+                .put("pattern", "^" + escaped(name) + "$")
+                .put("apply-to", "queues")
+                .put("priority", 0)
+                .set("definition", settings);
     }
 
     private void binding(String exchange, String queue, String routingKey) {
@@ -239,16 +276,5 @@ public final class Definitions {
 
     private ObjectNode add(String kind, String key, String name) {
         return root.withArray(kind).addObject().put(key, name).put("vhost", vhost);
-    }
-
-    private ObjectNode policy(String name, String pattern) {
-        return root.withArray("policies")
-                .addObject()
-                .put("vhost", vhost)
-                .put("name", name)
-                .put("pattern", pattern)
-                .put("apply-to", "queues")
-                .put("priority", 0)
-                .putObject("definition");
     }
 }

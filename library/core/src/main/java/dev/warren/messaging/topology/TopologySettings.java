@@ -19,8 +19,8 @@ public record TopologySettings(
 
         @Setting(
                 usual = "true",
-                meaning = "Whether a service that declares its topology also binds the journal to its"
-                        + " events. If false, the broker has less work, but events cannot be replayed, and"
-                        + " an event with no bound queue stays in the outbox."
+                meaning = "Whether the journal keeps the service's events. If false, the service neither"
+                        + " declares nor needs the stream unless it reads past events. Its events cannot be"
+                        + " replayed, and an event with no bound queue stays in the outbox."
                         + " Existing bindings are never removed")
         boolean journal) {}

@@ -86,10 +86,21 @@ class DefinitionsTest {
                         .flatMap(service -> OWN.stream().map(queue -> service + queue))
                         .toList());
         assertThat(names("queues", q -> type(q).equals("stream"))).containsExactly("events.journal");
-        assertThat(all("queues"))
-                .as("whatever may change is a policy")
-                .allMatch(
-                        q -> q.get("durable").asBoolean() && q.get("arguments").size() == 1);
+        assertThat(all("queues")).allMatch(q -> q.get("durable").asBoolean());
+    }
+
+    @Test
+    void each_queue_has_its_settings_as_arguments_and_as_a_policy_of_its_name_that_matches_nothing_else() {
+        assertThat(names("policies", p -> true)).isEqualTo(names("queues", q -> true));
+        assertThat(all("queues")).allSatisfy(queue -> {
+            String name = queue.get("name").asText();
+            assertThat(queue.get("arguments")).hasSize(policy(name).size() + 1);
+            assertThat(policy(name).properties())
+                    .allMatch(it -> it.getValue().equals(queue.get("arguments").get("x-" + it.getKey())));
+            assertThat(all("policies").map(p -> Pattern.compile(p.get("pattern").asText())))
+                    .noneMatch(pattern -> Stream.of("x" + name, name + ".x", name.replace('.', 'x'))
+                            .anyMatch(pattern.asPredicate()));
+        });
     }
 
     @Test
