@@ -1,6 +1,9 @@
 package dev.warren.internal.consume;
 
+import com.fasterxml.uuid.Generators;
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
@@ -12,6 +15,7 @@ import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -30,6 +34,7 @@ final class MessageCopies {
     private final Background background;
     private final Duration claimAge;
     private final Semaphore timers = new Semaphore(MOST_TIMERS);
+    private volatile boolean avoidsRetryQueues;
 
     MessageCopies(ServiceContext context, Outages outages, Background background, Duration claimAge) {
         this.context = context;
@@ -64,7 +69,12 @@ final class MessageCopies {
         Copy copy = FailedMessages.copy(source.recipient(), source.queue(), source.delivery(), failure, now);
         Message message =
                 copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
-        if (copy.delay().isZero()) {
+        var avoidedDelay = Participant.RETRY_QUEUE_DELAYS.stream()
+                .filter(it -> avoidsRetryQueues && context.service().retryQueue(it).equals(message.routingKey()))
+                .findFirst();
+        if (avoidedDelay.isPresent()) {
+            storeDelayed(source.delivery(), toServiceQueue(message.properties(), message.body()), avoidedDelay.get());
+        } else if (copy.delay().isZero()) {
             context.relay().accept(outages.transact(source.delivery(), transaction -> {
                 context.outbox()
                         .insert(transaction, List.of(message), context.machine().now());
@@ -74,6 +84,25 @@ final class MessageCopies {
             storeDelayed(source.delivery(), message, copy.delay());
         }
         return copy;
+    }
+
+    /** Makes all further retries wait in the outbox. */
+    void avoidRetryQueues() {
+        avoidsRetryQueues = true;
+    }
+
+    /** Stores a message from a retry queue, so that it reaches the service's queue after the delay. */
+    void storeRetry(Delivery delivery, Duration delay) throws AbandonedException {
+        var headers = new HashMap<>(Headers.of(delivery.properties()));
+        headers.remove("x-delivery-count");
+        var properties = delivery.properties().builder().headers(headers).build();
+        storeDelayed(delivery, toServiceQueue(properties, delivery.body()), delay);
+    }
+
+    private Message toServiceQueue(BasicProperties properties, byte[] body) {
+        Participant service = context.service();
+        UUID id = Generators.timeBasedEpochGenerator().generate();
+        return new Message(id, service.ownExchange(), service.queue(), properties, body);
     }
 
     private static Message withStackTrace(Message copy, String stackTrace) {
