@@ -94,6 +94,7 @@ public final class Messaging implements AutoCloseable {
     private final CountDownLatch tables = new CountDownLatch(1);
     private @Nullable ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private @Nullable Participant participant;
+    private Optional<Declaration> declaration = Optional.empty();
     private @Nullable BrokerConnector connector;
     private @Nullable Bindings bindings;
     private volatile Optional<Handlers> handlers = Optional.empty();
@@ -260,15 +261,16 @@ public final class Messaging implements AutoCloseable {
         DatabaseClock clock = infrastructure.clock();
         MeterRegistry meters = infrastructure.meters();
         participant = service;
-        Declaration declaration =
-                topology.declare() ? new Declaration(participant, contract, topology.journal()) : null;
+        if (topology.declare()) {
+            declaration = Optional.of(new Declaration(participant, contract, topology.journal()));
+        }
         ConnectionFactory broker = infrastructure.broker();
         var management = new Management(
                 configuration.managementUri(), broker.getVirtualHost(), broker.getUsername(), broker.getPassword());
-        Optional<Bindings.Declarer> declarer = Optional.ofNullable(declaration).map(it -> it::declareMissing);
+        Optional<Bindings.Declarer> declarer = declaration.map(it -> it::declareMissing);
         bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
-        connector = new BrokerConnector(broker, infrastructure.nodes(), declaration, bindings);
-        links = new Links(connector.link(name + " publishes"), connector.link(name + " consumes"));
+        connector = new BrokerConnector(broker, infrastructure.nodes(), declaration.orElse(null), bindings);
+        links = new Links(connector.link(name + " publishes", topology.journal()), connector.link(name + " consumes"));
         var machine = new Machine.Real(clock, infrastructure.tracing());
         var resources =
                 new Resources(configuration, database, infrastructure.transactions(), links, bindings, meters, machine);
@@ -509,6 +511,12 @@ public final class Messaging implements AutoCloseable {
         details.put("clock", clockWarning().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
         served(bindings).lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        served(registry).problem().ifPresent(it -> details.put("registry", it));
+        declaration
+                .flatMap(Declaration::requestsProblem)
+                .or(() -> requests.flatMap(Requests::problem))
+                .ifPresent(it -> details.put("requests", it));
+        declaration.flatMap(Declaration::journalProblem).ifPresent(it -> details.put("journal", it));
         handlers.ifPresent(it -> it.describe(details));
         return details;
     }

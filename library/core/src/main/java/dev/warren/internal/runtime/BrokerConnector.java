@@ -39,25 +39,28 @@ public final class BrokerConnector {
     }
 
     public Link link(String name) {
+        return link(name, false);
+    }
+
+    /** @param needsJournal whether each connection waits briefly for the journal before it is used */
+    public Link link(String name, boolean needsJournal) {
         var threads = Executors.newFixedThreadPool(
                 2,
                 Thread.ofPlatform()
                         .name(name.replace(' ', '-') + "-", 0)
                         .daemon()
                         .factory());
-        return new Link(name, connection -> open(threads, connection));
+        return new Link(name, connection -> open(threads, connection, needsJournal));
     }
 
-    private Connection open(ExecutorService threads, String name) throws IOException, TimeoutException {
+    private Connection open(ExecutorService threads, String name, boolean needsJournal) throws IOException, TimeoutException {
         // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
         // time.
         var nodes = new ArrayList<>(addresses);
         Collections.shuffle(nodes);
         try {
             Connection connection = Connections.open(broker, threads, nodes, name);
-            if (declaration != null) {
-                declare(declaration, connection);
-            }
+            prepare(connection, needsJournal);
             return connection;
         } catch (IOException e) {
             String peer =
@@ -68,10 +71,17 @@ public final class BrokerConnector {
         }
     }
 
-    private void declare(Declaration declaration, Connection connection) throws IOException {
+    private void prepare(Connection connection, boolean needsJournal) throws IOException {
         try {
-            bindings.declare(connection);
-            declaration.on(connection);
+            if (declaration != null) {
+                bindings.declare(connection);
+                declaration.on(connection);
+            }
+            if (needsJournal && (declaration == null || !declaration.lacksJournal())) {
+                JournalGate.await(connection);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             connection.abort();
             throw e;

@@ -20,14 +20,16 @@ public final class BrokerTrouble {
 
     /** The broker's own words if there are any, and what to do if a right is missing; never null. */
     public static String inWords(Throwable e) {
-        Throwable cause = Failures.deepest(e);
-        if (isMissingRight(cause)
-                && ((ShutdownSignalException) cause).getReason() instanceof AMQP.Channel.Close refused) {
-            // It names the user, the right, the exchange or queue, and the virtual host.
-            return RIGHTS.formatted(refused.getReplyText());
-        }
-        // A connection that just ends gives an exception without a message.
-        return Failures.inWords(cause);
+        // The reply names the user, the right, the exchange or queue, and the virtual host.
+        return isMissingRight(e) ? RIGHTS.formatted(reply(e)) : Failures.inWords(Failures.deepest(e));
+    }
+
+    /** Returns the text with which the broker has closed the channel, or else a description of the failure. */
+    public static String reply(Throwable e) {
+        return Failures.deepest(e) instanceof ShutdownSignalException closed
+                        && closed.getReason() instanceof AMQP.Channel.Close close
+                ? close.getReplyText()
+                : Failures.inWords(e);
     }
 
     /** Whether the user lacks a right, which no further attempt mends. */

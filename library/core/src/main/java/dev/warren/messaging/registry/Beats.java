@@ -3,6 +3,7 @@ package dev.warren.messaging.registry;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
@@ -14,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -43,6 +45,7 @@ final class Beats {
     private final LongAdder said = new LongAdder();
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("heartbeat").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private volatile @Nullable String problem;
     // From here on only on the heartbeat thread.
     private @Nullable Supplier<Heartbeat> announced;
     private @Nullable ScheduledFuture<?> next;
@@ -83,6 +86,15 @@ final class Beats {
 
     long said() {
         return said.sum();
+    }
+
+    /** To be called when a heartbeat of this instance has come back from the broker. */
+    void accepted() {
+        problem = null;
+    }
+
+    Optional<String> problem() {
+        return Optional.ofNullable(problem);
     }
 
     private void beatIn(long millis) {
@@ -128,6 +140,16 @@ final class Beats {
     }
 
     private void publish(RegistryEvent event) throws IOException {
+        // The broker refuses a heartbeat by closing the channel afterwards.
+        var closed = channel == null ? null : channel.getCloseReason();
+        if (closed != null && BrokerTrouble.isMissingRight(closed)) {
+            boolean isNew = problem == null;
+            problem = "This instance is not listed in the service registry: %s. Grant the permission"
+                    .formatted(BrokerTrouble.reply(closed));
+            if (isNew) {
+                log.warn("{}", problem);
+            }
+        }
         if (channel == null || !channel.isOpen()) {
             channel = link.channel();
         }

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
+import dev.warren.internal.topology.ExclusiveQueue;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -67,6 +69,7 @@ public final class Registry implements AutoCloseable {
     private final View view;
     private final Beats beats;
     private final EventMessages<RegistryEvent> messages;
+    private final ExclusiveQueue queue;
     private final Listener ear;
     private final LongAdder heard = new LongAdder();
     private final LongAdder refused = new LongAdder();
@@ -85,6 +88,11 @@ public final class Registry implements AutoCloseable {
         this.messages = new EventMessages<>(
                 new Participant(service, "registry", RegistryContract.types()), RegistryContract.contract());
         this.beats = new Beats(links.publishing(), messages, clock, () -> each(links));
+        this.queue = new ExclusiveQueue(
+                "The service registry",
+                Definitions.REGISTRY,
+                name -> "",
+                Map.of("x-message-ttl", configuration.expiry().toMillis(), "x-max-length", LONGEST_QUEUE));
         this.ear = new Listener(links.consuming(), "registry." + service, 0, new Ear(), this::hear);
         this.gauges = new InstanceGauges(meters);
         count(meters, "said", beats, Beats::said);
@@ -181,6 +189,12 @@ public final class Registry implements AutoCloseable {
         return view.instances(clock.instant());
     }
 
+    /** Returns why the broker refuses the registry to this instance, or empty if it does not. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> problem() {
+        return queue.problem().or(beats::problem);
+    }
+
     /** While the broker takes no messages the silence of the others says nothing about them. */
     private void each(Links links) {
         if (links.publishing().isBlocked()) {
@@ -194,12 +208,7 @@ public final class Registry implements AutoCloseable {
 
         @Override
         public String queue(String name, Channel channel) throws IOException {
-            String queue = name + "." + UUID.randomUUID();
-            long expiry = configuration.expiry().toMillis();
-            channel.queueDeclare(
-                    queue, false, true, true, Map.of("x-message-ttl", expiry, "x-max-length", LONGEST_QUEUE));
-            channel.queueBind(queue, Definitions.REGISTRY, "");
-            return queue;
+            return queue.declare(name, channel);
         }
 
         /** One's own heartbeat opens the ears, and tells everybody to answer. */
@@ -238,6 +247,9 @@ public final class Registry implements AutoCloseable {
         Instant now = clock.instant();
         switch (event) {
             case Heartbeat heartbeat -> {
+                if (heartbeat.instanceId().equals(id)) {
+                    beats.accepted();
+                }
                 if (view.hear(heartbeat, now) && !heartbeat.instanceId().equals(id)) {
                     answer(now);
                 }
@@ -276,6 +288,7 @@ public final class Registry implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         ear.stop();
+        queue.close();
         beats.stop();
     }
 }

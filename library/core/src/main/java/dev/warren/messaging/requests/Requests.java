@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.topology.ExclusiveQueue;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +51,8 @@ public final class Requests implements AutoCloseable {
     private final Outstanding outstanding;
     private final Tracing tracing;
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
+    private final ExclusiveQueue replyQueue =
+            new ExclusiveQueue("Sending requests", Definitions.REPLIES, name -> name, Map.of());
     private final Listener replies;
     private volatile boolean stopped;
     private volatile @Nullable Line line;
@@ -72,7 +76,6 @@ public final class Requests implements AutoCloseable {
         /** It has an unguessable name, since whoever knows its name could read along. */
         @Override
         public String queue(String name, Channel channel) throws IOException {
-            String queue = name + "." + UUID.randomUUID();
             channel.addReturnListener(returned -> outstanding.fail(
                     returned.getProperties().getCorrelationId(),
                     Reason.NOBODY_ANSWERS,
@@ -80,9 +83,7 @@ public final class Requests implements AutoCloseable {
                                     + "that handles it; if the broker's queues are imported, import the current definitions "
                                     + "(deploy/rabbitmq/definitions.json for the shop)")
                             .formatted(returned.getExchange(), returned.getRoutingKey())));
-            channel.queueDeclare(queue, false, true, true, Map.of());
-            channel.queueBind(queue, Definitions.REPLIES, queue);
-            return queue;
+            return replyQueue.declare(name, channel);
         }
 
         @Override
@@ -170,7 +171,7 @@ public final class Requests implements AutoCloseable {
 
     private String brokerTrouble() {
         String trouble = link.trouble();
-        return trouble == null ? "the broker is blocking publishers, or the reply queue is not ready yet" : trouble;
+        return trouble == null ? problem().orElse("the broker is blocking publishers, or the reply queue is not ready yet") : trouble;
     }
 
     private void publish(Line open, BasicProperties properties, byte[] body, CompletableFuture<?> answer) {
@@ -216,6 +217,12 @@ public final class Requests implements AutoCloseable {
         return line != null;
     }
 
+    /** Returns why the broker refuses the reply queue, or empty if it does not. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> problem() {
+        return replyQueue.problem();
+    }
+
     /** Returns the number of requests that are waiting for a reply. */
     public int outstanding() {
         return outstanding.count();
@@ -242,6 +249,7 @@ public final class Requests implements AutoCloseable {
     public void close() {
         stopped = true;
         replies.stop();
+        replyQueue.close();
         outstanding.failAll(line, "this service is stopping");
     }
 }
