@@ -39,7 +39,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -499,16 +498,10 @@ public final class WarrenBuilder {
     /**
      * Returns RabbitMQ definitions in JSON for an administrator to import. They contain the service's exchanges, queues
      * and policies, and a broker user with the service's name and minimal permissions. The administrator must set that
-     * user's password.
+     * user's password. The virtual host must exist.
      */
     public String definitions(String vhost) {
-        var contract = contract();
-        var participant = participant();
-        boolean journal = engine.read(TopologySettings.class).journal();
-        var unjournalled = contract.types().stream()
-                .filter(type -> !journal || !participant.isJournalled(type, contract.privacy()))
-                .collect(Collectors.toSet());
-        return Definitions.of(vhost, List.of(participant), contract.types(), unjournalled);
+        return Definitions.of(vhost, participant(), contract(), engine.read(TopologySettings.class).journal());
     }
 
     /** Returns the description of the service from which its exchanges, queues and bindings are derived. */

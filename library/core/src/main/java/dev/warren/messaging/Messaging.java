@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.RetryQueueWatch;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.runtime.BrokerConnector;
 import dev.warren.internal.runtime.Resources;
@@ -101,6 +102,7 @@ public final class Messaging implements AutoCloseable {
     private @Nullable Links links;
     private @Nullable Registry registry;
     private @Nullable DeadLetters deadLetters;
+    private @Nullable RetryQueueWatch retryQueues;
     private Optional<Requests> requests = Optional.empty();
     private Optional<Answering> answering = Optional.empty();
 
@@ -276,6 +278,7 @@ public final class Messaging implements AutoCloseable {
                 new Resources(configuration, database, infrastructure.transactions(), links, bindings, meters, machine);
         var started = new ServiceRuntime<>(
                 service, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
+                    retryQueues = deliveries.retryQueueWatch(served(links).consuming());
                     handlers = Optional.ofNullable(application)
                             .map(it -> newHandlers(it, contract, machine, deliveries, sagas));
                     return handlers.map(QueueConsumer.class::cast);
@@ -352,6 +355,7 @@ public final class Messaging implements AutoCloseable {
     private void prepared() throws InterruptedException {
         infrastructure.clock().follow(infrastructure.database(), this::isIdle);
         served(deadLetters).start(served(links).consuming(), this::isIdle);
+        served(retryQueues).start();
         // Whoever has waited for the tables may submit a command at once.
         served(runtime).open();
         tables.countDown();
@@ -511,6 +515,7 @@ public final class Messaging implements AutoCloseable {
         details.put("clock", clockWarning().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
         served(bindings).lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        served(retryQueues).problem().ifPresent(it -> details.put("retryQueues", it));
         served(registry).problem().ifPresent(it -> details.put("registry", it));
         declaration
                 .flatMap(Declaration::requestsProblem)
@@ -545,6 +550,7 @@ public final class Messaging implements AutoCloseable {
             requests.ifPresent(Requests::close);
             cleaner.close();
             served(deadLetters).close();
+            served(retryQueues).close();
             runtime.stop();
         }
     }

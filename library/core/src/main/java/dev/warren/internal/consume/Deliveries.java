@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.replay.CatchUp;
@@ -22,6 +23,7 @@ public final class Deliveries {
     private final MessageMeters meters;
     private final Acknowledgements acknowledgements;
     private final Outages outages;
+    private final MessageCopies copies;
     private final Router router;
 
     public Deliveries(
@@ -36,7 +38,7 @@ public final class Deliveries {
         meters = new MessageMeters(registry, context.service());
         acknowledgements = new Acknowledgements(background, configuration.prefetch());
         outages = new Outages(context);
-        var copies = new MessageCopies(
+        copies = new MessageCopies(
                 context, outages, background, configuration.outbox().claimAge());
         router = new Router(
                 context, messages, unknownTypes, new Settlement(context, background, acknowledgements, copies, meters));
@@ -72,6 +74,10 @@ public final class Deliveries {
                 acknowledgements.finish(delivery, acknowledged);
             }
         };
+    }
+
+    public RetryQueueWatch retryQueueWatch(Link link) {
+        return new RetryQueueWatch(context, copies, link);
     }
 
     public Forecast.Trial dryRun() {

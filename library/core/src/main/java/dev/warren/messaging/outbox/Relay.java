@@ -123,7 +123,6 @@ public final class Relay extends Outgoing implements AutoCloseable {
 
     private void run() throws InterruptedException {
         var backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
-        Connection admitted = null;
         while (true) {
             Connection connection = link.await();
             if (connection == null) {
@@ -135,10 +134,6 @@ public final class Relay extends Outgoing implements AutoCloseable {
                     // The broker would not answer the request for a channel.
                     awaitUnblocked();
                     continue;
-                }
-                if (connection != admitted) {
-                    JournalGate.await(connection, closing);
-                    admitted = connection;
                 }
                 publishOn(connection);
                 backoff.reset();
