@@ -10,18 +10,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
 
-/** A proxy in front of the broker. A stalled connection is neither read nor closed; new connections work. */
+/** A proxy in front of a server. A stalled connection is neither read nor closed; new connections work. */
 final class StallingProxy implements AutoCloseable {
     private static final byte[] HEARTBEAT = {8, 0, 0, 0, 0, 0, 0, (byte) 0xCE};
 
-    private final TestVhost broker;
+    private final String host;
+    private final int target;
     private final Door door;
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
     private final AtomicInteger stalledBelow = new AtomicInteger();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     StallingProxy(TestVhost broker, ServerSocketFactory sockets) {
-        this.broker = broker;
+        this(broker.host(), broker.port(), sockets);
+    }
+
+    StallingProxy(String host, int target, ServerSocketFactory sockets) {
+        this.host = host;
+        this.target = target;
         this.door = new Door(sockets, this::forward);
     }
 
@@ -52,12 +58,12 @@ final class StallingProxy implements AutoCloseable {
         clients.add(client);
         int number = clients.indexOf(client);
         try (client;
-                var server = new Socket(broker.host(), broker.port())) {
+                var server = new Socket(host, target)) {
             client.setReceiveBufferSize(64 * 1024);
             Thread.ofVirtual().start(() -> copy(server, client, number));
             copy(client, server, number);
         } catch (IOException e) {
-            throw new IllegalStateException("The proxy cannot reach the broker", e);
+            throw new IllegalStateException("The proxy cannot reach the server", e);
         }
     }
 

@@ -28,6 +28,16 @@ public final class BorrowedConnection implements AutoCloseable {
         BorrowedConnection owner();
     }
 
+    private record Pool(DataSource database) implements ConnectionWatchdog.Source {
+        @Override
+        public void withConnection(ConnectionWatchdog.ConnectionWork work) throws SQLException {
+            try (var borrowed = forReading(database)) {
+                work.run(borrowed.connection());
+            }
+        }
+    }
+
+    private final ConnectionWatchdog.Use use;
     private final Connection pooled;
     private final Connection watched;
     private final ChangedSettings changes;
@@ -35,7 +45,8 @@ public final class BorrowedConnection implements AutoCloseable {
     private boolean ownsTransaction;
     private boolean returned;
 
-    private BorrowedConnection(Connection pooled) {
+    private BorrowedConnection(ConnectionWatchdog.Use use, Connection pooled) {
+        this.use = use;
         this.pooled = pooled;
         this.changes = new ChangedSettings(pooled);
         this.watched = (Connection) Proxy.newProxyInstance(
@@ -58,9 +69,12 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     private static BorrowedConnection borrow(DataSource database, @Nullable Boolean autoCommit) throws SQLException {
-        Connection pooled = database.getConnection();
+        var use = ConnectionWatchdog.begin(new Pool(database));
+        Connection pooled = null;
         try {
-            var borrowed = new BorrowedConnection(pooled);
+            pooled = database.getConnection();
+            use.obtained(pooled);
+            var borrowed = new BorrowedConnection(use, pooled);
             borrowed.borrowedAutoCommit = pooled.getAutoCommit();
             borrowed.ownsTransaction = autoCommit != null || borrowed.borrowedAutoCommit || isIdle(pooled);
             if (autoCommit != null) {
@@ -68,9 +82,15 @@ public final class BorrowedConnection implements AutoCloseable {
             }
             return borrowed;
         } catch (Throwable e) {
-            try (pooled) {
-                throw e;
+            try (use;
+                    Connection obtained = pooled) {
+                if (obtained != null && Eviction.isBroken(obtained)) {
+                    Eviction.abort(obtained);
+                }
+            } catch (SQLException | RuntimeException cleanup) {
+                e.addSuppressed(cleanup);
             }
+            throw e;
         }
     }
 
@@ -93,6 +113,10 @@ public final class BorrowedConnection implements AutoCloseable {
             }
             case "close" -> {
                 close();
+                return null;
+            }
+            case "abort" -> {
+                Eviction.abort(pooled);
                 return null;
             }
             default -> changes.before(method.getName());
@@ -139,7 +163,8 @@ public final class BorrowedConnection implements AutoCloseable {
             return;
         }
         returned = true;
-        try (pooled) {
+        try (use;
+                pooled) {
             resetOrAbort();
         } catch (SQLException | RuntimeException e) {
             log.debug("A database connection could not be reset and was discarded: {}", e.getMessage());
@@ -148,11 +173,16 @@ public final class BorrowedConnection implements AutoCloseable {
 
     private void resetOrAbort() throws SQLException {
         try {
-            if (ownsTransaction && !pooled.isClosed()) {
+            if (pooled.isClosed()) {
+                return;
+            }
+            if (Eviction.isBroken(pooled)) {
+                Eviction.abort(pooled);
+            } else if (ownsTransaction) {
                 reset();
             }
         } catch (Throwable e) {
-            pooled.abort(Runnable::run);
+            Eviction.abort(pooled);
             throw e;
         }
     }

@@ -2,6 +2,12 @@ package dev.warren.internal.jdbc;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.lang.reflect.Field;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.postgresql.core.QueryExecutorBase;
+import org.postgresql.jdbc.PgConnection;
+import org.slf4j.LoggerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.apiguardian.api.API;
@@ -22,7 +28,48 @@ public final class Driver {
         Object run() throws SQLException;
     }
 
+    /** The driver holds this lock during each round trip. It has no API that tells whether a connection is waiting. */
+    private static final Optional<Field> LOCK = findLock();
+
     private Driver() {}
+
+    private static Optional<Field> findLock() {
+        try {
+            Field lock = QueryExecutorBase.class.getDeclaredField("lock");
+            lock.getType().asSubclass(ReentrantLock.class);
+            lock.setAccessible(true);
+            return Optional.of(lock);
+        } catch (NoSuchFieldException | RuntimeException e) {
+            LoggerFactory.getLogger(ConnectionWatchdog.class)
+                    .warn(
+                            "Half-open connections cannot be detected with this version of the PostgreSQL driver."
+                                    + " Use version 42.7, or add socketTimeout to the JDBC URL. Cause: {}",
+                            e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the connection is in a round trip. Never blocks. */
+    static boolean isWaiting(PgConnection connection) {
+        return lockOf(connection).filter(ReentrantLock::isLocked).isPresent();
+    }
+
+    /** A lock reveals only the name of its owner. */
+    static boolean isWaitingOn(PgConnection connection, Thread thread) {
+        return lockOf(connection)
+                .filter(it -> it.toString().endsWith("[Locked by thread " + thread.getName() + "]"))
+                .isPresent();
+    }
+
+    private static Optional<ReentrantLock> lockOf(PgConnection connection) {
+        return LOCK.map(field -> {
+            try {
+                return (ReentrantLock) field.get(connection.getQueryExecutor());
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("Internal error: cannot read the accessible field " + field, e);
+            }
+        });
+    }
 
     /** With {@code autosave}, the driver surrounds each statement with a savepoint, which a commit in between would destroy. */
     static boolean sendsStatementsUnchanged(Connection connection) throws SQLException {

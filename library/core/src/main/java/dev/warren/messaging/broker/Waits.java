@@ -2,6 +2,7 @@ package dev.warren.messaging.broker;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.ConnectionWatchdog;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +24,7 @@ public final class Waits {
     /** A thread that keeps no process alive, to be started. */
     public static Thread thread(String name, Task task) {
         return Thread.ofPlatform().name(name).daemon().unstarted(() -> {
+            ConnectionWatchdog.runsBackgroundJob();
             try {
                 task.run();
             } catch (InterruptedException e) {

@@ -2,6 +2,8 @@ package dev.warren.messaging.database;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.Eviction;
+import dev.warren.internal.jdbc.ConnectionWatchdog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,6 +28,16 @@ public final class Availability {
             select (1000 * extract(epoch from clock_timestamp() - backend_start))::bigint as millis
             from pg_stat_activity where pid = pg_backend_pid()""";
 
+    private record Managed(Transactions transactions) implements ConnectionWatchdog.Source {
+        @Override
+        public void withConnection(ConnectionWatchdog.ConnectionWork work) throws SQLException {
+            transactions.run(transaction -> {
+                work.run(transaction);
+                return true;
+            });
+        }
+    }
+
     private Availability() {}
 
     /**
@@ -46,7 +58,7 @@ public final class Availability {
                         return Sql.update(transaction, WRITE);
                     } catch (SQLException e) {
                         if (isMissingTable(e)) {
-                            transaction.abort(Runnable::run);
+                            Eviction.abort(transaction);
                         }
                         throw e;
                     }
@@ -122,9 +134,14 @@ public final class Availability {
      */
     public static void run(Transactions transactions, Sql.Work<?> work) throws SQLException {
         var failure = new AtomicReference<Exception>();
-        try {
+        // Warren's own transactions are watched where their connection is borrowed.
+        try (var use =
+                transactions instanceof JdbcTransactions ? null : ConnectionWatchdog.begin(new Managed(transactions))) {
             transactions.run(transaction -> {
                 try {
+                    if (use != null) {
+                        use.obtained(transaction);
+                    }
                     return work.in(transaction);
                 } catch (SQLException | RuntimeException e) {
                     discardIfReadOnly(transaction, e);
@@ -153,7 +170,7 @@ public final class Availability {
     public static void discardIfReadOnly(Connection connection, Throwable failure) {
         try {
             if (Failures.isReadOnly(failure) && !connection.isClosed() && !connection.isReadOnly()) {
-                connection.abort(Runnable::run);
+                Eviction.abort(connection);
             }
         } catch (SQLException | RuntimeException e) {
             failure.addSuppressed(e);

@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.jdbc.Eviction;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Availability;
@@ -107,7 +108,7 @@ final class Attempt {
         } catch (Throwable e) {
             thrown = e;
             Availability.discardIfReadOnly(transaction, e);
-            connectionClosed = transaction.isClosed();
+            connectionClosed = Eviction.isBroken(transaction);
             throw new RollbackException(e);
         }
     }

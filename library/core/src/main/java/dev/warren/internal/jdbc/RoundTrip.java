@@ -1,0 +1,93 @@
+package dev.warren.internal.jdbc;
+
+import dev.warren.internal.jdbc.SessionProbe.Verdict;
+import java.time.Duration;
+import java.util.Arrays;
+import org.postgresql.jdbc.PgConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A request that a connection has been waiting for at each of the watchdog's checks. Thread-safe. */
+final class RoundTrip {
+    private static final Logger log = LoggerFactory.getLogger(ConnectionWatchdog.class);
+
+    /** Also the pause between two probes. It allows for sending the largest event over a slow network. */
+    private static final Duration PROBED_AFTER = Duration.ofSeconds(12);
+
+    /** After a loss, the pool may hand out further half-open connections, and each one delays the work. */
+    private static final Duration PROBED_AFTER_LOSS = Duration.ofSeconds(1);
+
+    /** For this long after the connection was closed, its session is still looked for, to release its locks. */
+    private static final Duration SESSION_SOUGHT = Duration.ofMinutes(15);
+
+    final PgConnection driver;
+    final ConnectionWatchdog.Source source;
+    final boolean isRepeatable;
+    private final Thread user;
+    private final long began = System.nanoTime();
+    private volatile long probedAt = began;
+    private volatile boolean wasWorking;
+    private volatile boolean isSessionLeft;
+
+    /** @param isRepeatable whether the connection may be closed if the server cannot be asked */
+    RoundTrip(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable) {
+        this.driver = driver;
+        this.source = source;
+        this.isRepeatable = isRepeatable;
+        this.user = user;
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - began);
+    }
+
+    boolean isOver() {
+        return isSessionLeft ? age().compareTo(SESSION_SOUGHT) > 0 : !Driver.isWaiting(driver);
+    }
+
+    boolean isWaitingOrClosed() {
+        return Driver.isWaiting(driver) || isSessionLeft;
+    }
+
+    /** To the server, a slow upload looks like a lost client. Only the application's values can take that long. */
+    boolean isUploading() {
+        return !isRepeatable && isSending();
+    }
+
+    private boolean isSending() {
+        return Arrays.stream(user.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("org.postgresql.core.PGStream")
+                                && frame.getMethodName().startsWith("send"));
+    }
+
+    boolean needsProbe(boolean hasRecentLoss) {
+        boolean isEarly = hasRecentLoss && !wasWorking && !isSending();
+        return System.nanoTime() - probedAt > (isEarly ? PROBED_AFTER_LOSS : PROBED_AFTER).toNanos();
+    }
+
+    void probed(Verdict verdict) {
+        if (verdict == Verdict.WORKING) {
+            probedAt = System.nanoTime();
+            wasWorking = true;
+        } else if (verdict == Verdict.LOST) {
+            close("the server is not working on it");
+        } else if (isRepeatable && !wasWorking && age().compareTo(PROBED_AFTER) > 0 && Driver.isWaiting(driver)) {
+            // All of the pool's connections may be stuck. This makes room for the next probe.
+            isSessionLeft = true;
+            close("no other connection could be obtained to find out why");
+        }
+        isSessionLeft &= verdict == Verdict.UNKNOWN;
+    }
+
+    private void close(String reason) {
+        if (Driver.isWaiting(driver) && !driver.getQueryExecutor().isClosed()) {
+            log.warn(
+                    "Thread {} has waited {} s for the database's response, and {}. Warren closes the connection",
+                    user.getName(),
+                    age().toSeconds(),
+                    reason);
+            // Closing a TLS socket blocks while a write to it does.
+            Thread.ofPlatform().name("database-abort").daemon().start(driver.getQueryExecutor()::abort);
+        }
+    }
+}
