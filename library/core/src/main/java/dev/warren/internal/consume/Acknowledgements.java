@@ -50,6 +50,11 @@ final class Acknowledgements {
                 .open(delivery.tag());
     }
 
+    int unfinished(Channel channel) {
+        Tags tags = channels.get(channel);
+        return tags == null ? 0 : tags.unfinished();
+    }
+
     void finish(Delivery delivery) {
         finish(delivery, () -> {});
     }
@@ -131,6 +136,10 @@ final class Acknowledgements {
 
         synchronized void open(long tag) {
             open.add(tag);
+        }
+
+        synchronized int unfinished() {
+            return open.size();
         }
 
         synchronized void forget(long tag) {

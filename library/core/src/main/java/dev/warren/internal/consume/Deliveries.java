@@ -2,14 +2,17 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /**
@@ -25,6 +28,7 @@ public final class Deliveries {
     private final Outages outages;
     private final MessageCopies copies;
     private final Router router;
+    private Listener.Gate gate = Listener.Gate.OPEN;
 
     public Deliveries(
             ServiceContext context,
@@ -41,7 +45,22 @@ public final class Deliveries {
         copies = new MessageCopies(
                 context, outages, background, configuration.outbox().claimAge());
         router = new Router(
-                context, messages, unknownTypes, new Settlement(context, background, acknowledgements, copies, meters));
+                context,
+                messages,
+                unknownTypes,
+                new Settlement(context, background, acknowledgements, copies, meters),
+                new Redeliveries(context, outages, background, acknowledgements));
+    }
+
+    /** Creates the {@link #gate} of the consumers. Call it before any of them starts. */
+    public ConsumerGate suspendDuringOutages(BooleanSupplier isOutageKnown, ConsumerGate.Probe probe) {
+        var created = new ConsumerGate(isOutageKnown, probe, acknowledgements::unfinished);
+        gate = created;
+        return created;
+    }
+
+    public Listener.Gate gate() {
+        return gate;
     }
 
     public void add(String type, Route route) {

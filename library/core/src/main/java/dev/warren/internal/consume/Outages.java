@@ -2,6 +2,7 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Availability;
@@ -31,6 +32,7 @@ public final class Outages {
     }
 
     private final ServiceContext context;
+    private final ProblemLog problems = new ProblemLog(log);
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Map<Thread, String> waiting = new ConcurrentHashMap<>();
 
@@ -74,7 +76,11 @@ public final class Outages {
         try {
             while (true) {
                 try {
-                    return new Retried<>(statements.run(), backoff.failures() > 0);
+                    T result = statements.run();
+                    if (backoff.failures() > 0 || waiting.isEmpty()) {
+                        problems.ended("database", "Messages no longer wait for the database");
+                    }
+                    return new Retried<>(result, backoff.failures() > 0);
                 } catch (SQLException | RuntimeException e) {
                     await(delivery, e, backoff);
                 }
@@ -90,9 +96,7 @@ public final class Outages {
 
     private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
         String cause = Failures.describeOutage(failure);
-        if (waiting.isEmpty()) {
-            log.warn("Messages are waiting, because {}", cause);
-        }
+        problems.occurred("database", "Messages are waiting, because " + cause);
         waiting.put(Thread.currentThread(), cause);
         pause(delivery, backoff);
     }

@@ -29,11 +29,18 @@ final class Router {
     private final EventMessages<?> messages;
     private final UnknownTypes unknownTypes;
     private final Settlement settlement;
+    private final Redeliveries redeliveries;
     private final Map<String, List<Route>> routesByType = new HashMap<>();
     private final Map<String, String> namesByQueue = new HashMap<>();
     private List<Route> ofOtherTypes = List.of();
 
-    Router(ServiceContext context, EventMessages<?> messages, UnknownTypes unknownTypes, Settlement settlement) {
+    Router(
+            ServiceContext context,
+            EventMessages<?> messages,
+            UnknownTypes unknownTypes,
+            Settlement settlement,
+            Redeliveries redeliveries) {
+        this.redeliveries = redeliveries;
         this.context = context;
         this.service = context.service();
         this.messages = messages;
@@ -79,7 +86,11 @@ final class Router {
             }
             return;
         }
-        dispatch(queue, delivery, event, isReplay);
+        if (Redeliveries.needsCopy(delivery)) {
+            redeliveries.replace(delivery, recipient(queue, delivery), returnQueue(queue), isAddressed(queue, delivery));
+        } else {
+            redeliveries.afterCopies(delivery, () -> dispatch(queue, delivery, event, isReplay));
+        }
     }
 
     private void dispatch(String queue, Delivery delivery, Heard event, boolean isReplay) {
@@ -118,13 +129,16 @@ final class Router {
         if (name != null) {
             return named(name, type).stream().toList();
         }
-        boolean isAddressed = !queue.equals(service.queue()) || label(delivery) != null;
         // No handler's queue is bound to the publishers of plain messages.
         boolean isOnlyCopy = isReplay || PlainMessages.isIdentified(delivery.properties());
         return unnamed(type)
-                .filter(it -> isAddressed || (!hasOwnQueue(it) && !isOnlyCopy))
+                .filter(it -> isAddressed(queue, delivery) || (!hasOwnQueue(it) && !isOnlyCopy))
                 .map(List::of)
                 .orElse(all);
+    }
+
+    private boolean isAddressed(String queue, Delivery delivery) {
+        return !queue.equals(service.queue()) || label(delivery) != null;
     }
 
     private Optional<Route> unnamed(String type) {
@@ -160,11 +174,15 @@ final class Router {
         return postponement.isPresent();
     }
 
+    /** The queue of an earlier release may no longer be bound. */
+    private String returnQueue(String queue) {
+        return service.queues().containsKey(queue) ? queue : service.queue();
+    }
+
     private Settlement.Source source(String queue, Delivery delivery) {
-        String back = service.queues().containsKey(queue) ? queue : service.queue();
         return new Settlement.Source(
                 recipient(queue, delivery),
-                back,
+                returnQueue(queue),
                 delivery,
                 context.machine().tracing().processing(queue, delivery));
     }

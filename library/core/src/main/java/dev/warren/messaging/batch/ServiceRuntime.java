@@ -3,6 +3,7 @@ package dev.warren.messaging.batch;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.consume.Background;
+import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.publish.OutboxSweep;
@@ -21,6 +22,7 @@ import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.QueueDepths;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
@@ -83,6 +85,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Relay relay;
     private final OutboxSweep sweep;
     private final Deliveries deliveries;
+    private final ConsumerGate gate;
     private final Optional<DeciderLoop<K, S, I, F>> decider;
     private final QueueDepths depths;
     private final Listener listener;
@@ -176,6 +179,10 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 configuration,
                 resources.meters(),
                 new Background.Threads());
+        // Without the application's transaction manager, which may wait until the service has started.
+        gate = deliveries.suspendDuringOutages(
+                () -> knownDatabaseProblem().isPresent(),
+                () -> Availability.require(Transactions.of(resources.database())));
         var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
         decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::run));
@@ -255,13 +262,16 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Why the service cannot commit, or null if it can. */
     public @Nullable String databaseTrouble() {
+        return knownDatabaseProblem().orElse(gate.problem());
+    }
+
+    private Optional<String> knownDatabaseProblem() {
         return Optional.ofNullable(preparation.trouble())
                 .or(() -> Optional.ofNullable(isOpen ? null : "database migrations have not finished yet"))
                 .or(() -> decider.map(it -> it.intake.trouble()))
                 .or(() -> Optional.ofNullable(sweep.outage()))
                 .or(() -> Optional.ofNullable(deliveries.outages().cause()))
-                .or(() -> handlers.map(QueueConsumer::databaseProblem))
-                .orElse(null);
+                .or(() -> handlers.map(QueueConsumer::databaseProblem));
     }
 
     /** Whether tables are being made or changed, which may take hours. */
@@ -397,7 +407,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private void consume() {
         // The service's queue comes last, so that its notification finds the others started.
         handlers.ifPresent(QueueConsumer::start);
-        listener.start();
+        listener.start(gate);
     }
 
     /** Stops taking, finishes what was taken, publishes what was said, and leaves. Blocks for less than 18 seconds, usually for none. */

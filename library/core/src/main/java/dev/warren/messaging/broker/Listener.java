@@ -23,6 +23,7 @@ public final class Listener implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration STOP = Duration.ofSeconds(2);
 
     /** What a listener looks after besides its deliveries, in the order in which it does. By default nothing. */
@@ -56,6 +57,19 @@ public final class Listener implements AutoCloseable {
         default void isDeaf(String why) {}
     }
 
+    /** Suspends a listener while its deliveries cannot be handled. Called on the listener's thread; may block. */
+    public interface Gate {
+        Gate OPEN = isConsuming -> true;
+
+        /** Called right before a consumer is registered, and several times a second afterwards. */
+        boolean isOpen(boolean isConsuming);
+
+        /** How many deliveries of the channel wait to be handled. */
+        default int unacknowledged(Channel channel) {
+            return 0;
+        }
+    }
+
     private final Link link;
     private final String name;
     private final int prefetch;
@@ -63,6 +77,7 @@ public final class Listener implements AutoCloseable {
     private final Consumer<Delivery> receiver;
     private final Thread thread;
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
+    private Gate gate = Gate.OPEN;
     private volatile @Nullable String trouble = "not consuming yet";
 
     /**
@@ -83,7 +98,13 @@ public final class Listener implements AutoCloseable {
         thread.start();
     }
 
-    /** Why nothing is consumed now, or null if the queue is. */
+    /** Consumes only while the gate is open. The channel stays open meanwhile, so that no delivery returns to the queue. */
+    public void start(Gate suspending) {
+        gate = suspending;
+        start();
+    }
+
+    /** Why nothing is consumed now, or null if the queue is consumed or only the {@link Gate} prevents that. */
     public @Nullable String trouble() {
         return trouble;
     }
@@ -120,22 +141,58 @@ public final class Listener implements AutoCloseable {
         try {
             upkeep.restore(channel);
             String queue = upkeep.queue(name, channel);
-            var subscription = new Subscription(channel, queue, prefetch, upkeep.arguments(), receiver);
+            Subscription subscription = subscribeIfOpen(channel, queue);
             trouble = null;
-            log.info("Consuming from queue {}", name);
             upkeep.hears(channel, queue);
             link.listenersChanged();
-            var over = CompletableFuture.anyOf(stopped, subscription.gone());
-            while (!Waits.happens(over, upkeep.interval())) {
-                upkeep.restore(channel);
+            long restoredAt = System.nanoTime();
+            Duration tick = gate == Gate.OPEN || upkeep.interval().compareTo(TICK) < 0 ? upkeep.interval() : TICK;
+            var over = endOf(subscription);
+            while (!Waits.happens(over, tick)) {
+                if (subscription == null) {
+                    subscription = subscribeIfOpen(channel, queue);
+                    over = endOf(subscription);
+                } else if (!gate.isOpen(true)) {
+                    // Otherwise a message that another instance returns would come here, and then go to the next one.
+                    cancel(subscription);
+                    subscription = null;
+                    over = stopped;
+                }
+                if (System.nanoTime() - restoredAt >= upkeep.interval().toNanos()) {
+                    upkeep.restore(channel);
+                    restoredAt = System.nanoTime();
+                }
             }
-            subscription.requireAlive();
-            Waits.happens(subscription.cancel(), STOP);
+            if (subscription != null) {
+                cancel(subscription);
+            }
         } finally {
             if (!stopped.isDone()) {
                 channel.abort();
             }
         }
+    }
+
+    private @Nullable Subscription subscribeIfOpen(Channel channel, String queue) throws IOException {
+        if (!channel.isOpen()) {
+            throw channel.getCloseReason();
+        }
+        // Each new consumer gets a whole prefetch, so repeated outages would fill the heap.
+        if (gate.unacknowledged(channel) >= Math.max(1, prefetch) || !gate.isOpen(false) || stopped.isDone()) {
+            return null;
+        }
+        var subscription = new Subscription(channel, queue, prefetch, upkeep.arguments(), receiver);
+        log.info("Consuming from queue {}", name);
+        return subscription;
+    }
+
+    private CompletableFuture<?> endOf(@Nullable Subscription subscription) {
+        return subscription == null ? stopped : CompletableFuture.anyOf(stopped, subscription.gone());
+    }
+
+    private static void cancel(Subscription subscription) throws IOException, InterruptedException {
+        subscription.requireAlive();
+        Waits.happens(subscription.cancel(), STOP);
     }
 
     /** Takes no further delivery soon, and returns at once. */

@@ -1,5 +1,6 @@
 package dev.warren.messaging.deadletters;
 
+import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
@@ -38,6 +39,7 @@ final class Drain implements AutoCloseable {
     private final LinkedBlockingQueue<Delivery> waiting = new LinkedBlockingQueue<>();
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private volatile boolean isOutage;
 
     Drain(Link link, String queue, DeadLetters letters, BooleanSupplier isAtRest) {
         this.isAtRest = isAtRest;
@@ -47,7 +49,7 @@ final class Drain implements AutoCloseable {
     }
 
     void start() {
-        listener.start();
+        listener.start(new ConsumerGate(() -> isOutage, letters::settle, channel -> waiting.size()));
         thread.start();
     }
 
@@ -56,7 +58,7 @@ final class Drain implements AutoCloseable {
         for (long tick = 1; !stopping.isDone(); tick++) {
             List<Delivery> batch = take();
             // What another instance has stored is counted later.
-            boolean isQuiet = batch.isEmpty() && isCounted && letters.parked() == 0;
+            boolean isQuiet = batch.isEmpty() && isCounted && !isOutage && letters.parked() == 0;
             if (!isQuiet || tick % (isAtRest.getAsBoolean() ? TICKS_AT_REST : TICKS_WHILE_BUSY) == 0) {
                 drain(batch);
                 isCounted = batch.isEmpty();
@@ -82,9 +84,11 @@ final class Drain implements AutoCloseable {
                 letters.store(batch);
                 batch.forEach(Delivery::acknowledge);
             }
+            isOutage = false;
             backoff.reset();
         } catch (SQLException | RuntimeException e) {
             boolean away = Failures.of(e) != Failures.REJECTED;
+            isOutage = Failures.of(e) == Failures.OUTAGE;
             if (!away && batch.size() > 1) {
                 // So that no message is blamed for its neighbour.
                 for (Delivery delivery : batch) {

@@ -35,7 +35,7 @@ final class HandlerQueues {
     private static final int PREFETCH_PER_THREAD = 64;
 
     /** @param prefetch the most for a queue, unless its handler's threads need more */
-    record Broker(Link link, Bindings bindings, int prefetch) {}
+    record Broker(Link link, Bindings bindings, int prefetch, Listener.Gate gate) {}
 
     private final Participant service;
     private final Broker broker;
@@ -119,7 +119,7 @@ final class HandlerQueues {
         };
         var listener = new Listener(broker.link(), queue, prefetch(handler), upkeep, it -> receiver.accept(queue, it));
         listeners.put(handler.name(), listener);
-        listener.start();
+        listener.start(broker.gate());
     }
 
     /**
@@ -173,7 +173,7 @@ final class HandlerQueues {
                 new Listener(broker.link(), queue, PREFETCH_PER_THREAD, untilDeleted, it -> receiver.accept(queue, it));
         self.set(listener);
         formerQueues.add(listener);
-        listener.start();
+        listener.start(broker.gate());
     }
 
     @Nullable

@@ -116,7 +116,7 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
-        var broker = new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch());
+        var broker = new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
         sources = new SourceQueues(service.routes(), broker, this::receive);
         monitor = new Monitor(queues.names(), settings.timeout(), meters);

@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class SourceQueues {
 
     private final List<Listener> listeners;
+    private final Listener.Gate gate;
     private boolean closed;
 
     SourceQueues(Routes routes, HandlerQueues.Broker broker, Consumer<Delivery> receiver) {
+        gate = broker.gate();
         listeners = routes.queues().stream()
                 .map(queue -> new Listener(
                         broker.link(),
@@ -74,7 +76,7 @@ final class SourceQueues {
 
     synchronized void start() {
         if (!closed) {
-            listeners.forEach(Listener::start);
+            listeners.forEach(it -> it.start(gate));
         }
     }
 

@@ -20,6 +20,9 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public class Suspects {
 
+    /** The header in which a copy keeps the {@link #returns} of its original. */
+    public static final String EARLIER_RETURNS = "warren-returns";
+
     /** Restarts and lost connections bring healthy messages back too, but hardly this often. */
     private static final int OFTEN = 10;
 
@@ -32,8 +35,23 @@ public class Suspects {
 
     /** Whether a delivery came back so often that it is to be handled alone; quorum queues count. */
     public static boolean isSuspect(Delivery delivery) {
-        return Headers.of(delivery.properties()).get("x-delivery-count") instanceof Number times
-                && times.longValue() >= OFTEN;
+        return returns(delivery) >= OFTEN;
+    }
+
+    /** How often the message has returned to a queue, including the times before it was copied. */
+    public static long returns(Delivery delivery) {
+        return count(delivery, EARLIER_RETURNS) + deliveryCount(delivery);
+    }
+
+    /** The count that a quorum queue compares with its delivery limit. */
+    public static long deliveryCount(Delivery delivery) {
+        return count(delivery, "x-delivery-count");
+    }
+
+    private static long count(Delivery delivery, String header) {
+        return Headers.of(delivery.properties()).get(header) instanceof Number times
+                ? Math.clamp(times.longValue(), 0, Integer.MAX_VALUE)
+                : 0;
     }
 
     /** Records one more attempt; false if there were enough already. */

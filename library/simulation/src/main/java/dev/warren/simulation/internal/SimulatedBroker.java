@@ -304,6 +304,9 @@ public final class SimulatedBroker {
     private void publishOwn(Message message) {
         for (Queue queue : queues.values()) {
             Participant owner = queue.owner;
+            if (message.routingKey().equals(owner.queue())) {
+                queue.add(message);
+            }
             if (message.routingKey().equals(owner.deadQueue())) {
                 var headers = message.properties().getHeaders();
                 String reason = String.valueOf(headers.get(FailedMessages.REASON));
