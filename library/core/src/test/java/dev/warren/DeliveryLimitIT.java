@@ -10,6 +10,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.tally.Doorway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -216,6 +217,30 @@ class DeliveryLimitIT {
         }
 
         awaitDone(2 * MESSAGES);
+    }
+
+    @Test
+    void a_copy_has_left_the_outbox_before_its_handler_can_crash_the_process() throws Exception {
+        send(SOURCE);
+        for (int i = 0; i < LIMIT; i++) {
+            try (var other = channel.getConnection().createChannel()) {
+                for (int taken = 0; taken < MESSAGES; taken++) {
+                    await().until(() -> other.basicGet(SOURCE, false) != null);
+                }
+            }
+        }
+        String query = "select id from outbox where position(convert_to(?, 'UTF8') in properties) > 0";
+
+        workshop.start(workshop.service()
+                .consumes(Invoice.class, from -> from.queue(SOURCE).idFromField("name"))
+                .on(Invoice.class, (invoice, transaction) -> {
+                    var rows = Sql.select(
+                            transaction.connection(), query, row -> true, transaction.message().id().toString());
+                    Workshop.store(transaction, rows.size() + " rows for " + invoice.name());
+                }));
+
+        awaitDone(MESSAGES);
+        assertThat(workshop.done()).allMatch(it -> it.startsWith("0 rows"));
     }
 
     @Test

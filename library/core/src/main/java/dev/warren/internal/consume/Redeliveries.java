@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,11 @@ final class Redeliveries {
 
     /** Not 1, because a copy goes to the end of the queue, and a single restart should keep the order. */
     private static final int RETURNS_BEFORE_COPY = 2;
+
+    /** The header that names the outbox row of a copy. */
+    private static final String OUTBOX_ID = "warren-outbox-id";
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private record Replacement(Delivery delivery, Message copy) {}
 
@@ -56,6 +63,7 @@ final class Redeliveries {
         Message copy = FailedMessages.forwarded(recipient, queue, delivery);
         var headers = new HashMap<>(Headers.of(copy.properties()));
         headers.put(Suspects.EARLIER_RETURNS, Suspects.returns(delivery));
+        headers.put(OUTBOX_ID, copy.id().toString());
         if (!isAddressed) {
             headers.remove(Recipient.HEADER);
         }
@@ -67,18 +75,32 @@ final class Redeliveries {
 
     /** Runs the dispatch of a delivery after the waiting copies are stored, because its handler may crash the process. */
     void afterCopies(Delivery delivery, Runnable dispatch) {
-        if (jobs.get() == 0) {
+        String row = delivery.envelope().getExchange().equals(context.service().ownExchange())
+                ? Headers.text(delivery.properties(), OUTBOX_ID)
+                : null;
+        if (row == null && jobs.get() == 0) {
             dispatch.run();
-        } else {
-            submit(delivery, dispatch);
+            return;
         }
+        submit(delivery, () -> {
+            // The sweep would be too late: after each crash, the row would add another message that crashes.
+            if (row != null && ID.matcher(row).matches()) {
+                outages.transact(delivery, transaction -> {
+                    context.outbox().delete(transaction, List.of(UUID.fromString(row)));
+                    return row;
+                });
+            }
+            dispatch.run();
+        });
     }
 
-    private void submit(Delivery delivery, Runnable job) {
+    private void submit(Delivery delivery, Settlement.Job job) {
         jobs.incrementAndGet();
         background.execute(() -> {
             try {
                 job.run();
+            } catch (AbandonedException e) {
+                log.debug("Stopped processing a message; the broker will redeliver it");
             } catch (RuntimeException | Error e) {
                 Link.abort(delivery.channel());
                 log.error("A message could not be copied or passed to its handler; it will be redelivered", e);
@@ -89,21 +111,18 @@ final class Redeliveries {
     }
 
     /** One transaction for all of a channel, since up to a whole prefetch returns at once. */
-    private void storeWaiting(Delivery delivery) {
+    private void storeWaiting(Delivery delivery) throws AbandonedException {
         var batch = new ArrayList<Replacement>();
         waiting.removeIf(it -> it.delivery().channel() == delivery.channel() && batch.add(it));
         List<Message> copies = batch.stream().map(Replacement::copy).toList();
-        try {
-            if (!batch.isEmpty() && delivery.channel().isOpen()) {
-                context.relay().accept(outages.transact(delivery, transaction -> {
-                    context.outbox().insert(transaction, copies, context.machine().now());
-                    return copies;
-                }));
-                batch.forEach(it -> acknowledgements.finish(it.delivery()));
-                acknowledgements.send();
-            }
-        } catch (AbandonedException e) {
-            log.debug("Stopped copying {} messages; the broker will redeliver them", batch.size());
+        if (!batch.isEmpty() && delivery.channel().isOpen()) {
+            outages.transact(delivery, transaction -> {
+                context.outbox().insert(transaction, copies, context.machine().now());
+                return copies;
+            });
+            batch.forEach(it -> acknowledgements.finish(it.delivery()));
+            acknowledgements.send();
+            context.relay().accept(copies);
         }
     }
 }
