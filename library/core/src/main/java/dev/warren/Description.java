@@ -135,7 +135,7 @@ final class Description {
                 name, service.noun(), service.consumes(), requests, catchesUp, catchesUp, queues, routes);
     }
 
-    private List<HandlerDefinition> declaredHandlers() {
+    List<HandlerDefinition> declaredHandlers() {
         return handlers(new Schema(null), Description::notStarted);
     }
 

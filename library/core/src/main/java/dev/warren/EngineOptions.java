@@ -2,6 +2,7 @@ package dev.warren;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.check.Deployment;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Messaging.Infrastructure;
@@ -91,6 +92,19 @@ final class EngineOptions {
     /** Returns the data source for Warren's own statements. */
     DataSource tables() {
         return new Schema(read(MessagingConfiguration.class).schema()).on(given(database, "database"));
+    }
+
+    /** @param definitions the service's broker definitions */
+    Deployment deployment(Description described, String definitions) {
+        return new Deployment(
+                described.participant(),
+                described.contract(),
+                described.declaredHandlers(),
+                definitions,
+                (setting, type) -> settings.get(setting),
+                tables(),
+                given(broker, "broker"),
+                nodes);
     }
 
     Messaging newEngine() {

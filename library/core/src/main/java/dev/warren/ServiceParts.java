@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.check.StartupCheck;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.events.EventMessages;
@@ -10,6 +11,8 @@ import dev.warren.messaging.requests.Requests;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Assembles what a {@link Warren} adds to the engine, and starts and stops it in order. */
 final class ServiceParts {
     final Messaging messaging;
-    private final boolean ownsEngine;
+    /** Null if a framework has created the engine and closes it. */
+    private final @Nullable StartupCheck check;
+
     private final CommitWatcher commits;
     final Publisher publisher;
     final SagaRuntime sagas;
@@ -30,11 +35,10 @@ final class ServiceParts {
     private @Nullable Requests requests;
     private volatile @Nullable Operations operations;
 
-    /** @param ownsEngine false if a framework has created the engine and closes it */
-    ServiceParts(Description service, Messaging messaging, boolean ownsEngine) {
+    ServiceParts(Description service, Messaging messaging, @Nullable StartupCheck check) {
         this.service = service;
         this.messaging = messaging;
-        this.ownsEngine = ownsEngine;
+        this.check = check;
         infrastructure = messaging.infrastructure();
         deliveries = OpenDeliveries.of(infrastructure.broker());
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
@@ -76,9 +80,11 @@ final class ServiceParts {
     /** Blocks until the tables are there; nothing is left running if it fails. */
     <C> C start(Function<Messaging, C> serve, Duration timeout) throws InterruptedException {
         try {
+            Objects.requireNonNull(check).beforeStart();
             C commands = serve.apply(messaging);
             requests();
             messaging.awaitTables(timeout);
+            check.afterMigrations();
             answerRequests();
             heldEvents().keepOrder(() -> awaitBroker(timeout));
             repeats.start();
@@ -90,6 +96,14 @@ final class ServiceParts {
             close();
             throw new IllegalStateException("%s cannot start: %s".formatted(service.name, e.getMessage()), e);
         }
+    }
+
+    Map<String, Object> health() {
+        var health = messaging.health();
+        if (check != null) {
+            check.describe(health);
+        }
+        return health;
     }
 
     synchronized Requests requests() {
@@ -133,7 +147,8 @@ final class ServiceParts {
         }
         repeats.close();
         commits.close();
-        if (ownsEngine) {
+        if (check != null) {
+            check.close();
             messaging.close();
         }
     }

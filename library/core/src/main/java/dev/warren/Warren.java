@@ -349,7 +349,7 @@ public final class Warren implements AutoCloseable {
      * entries, such as {@code deadLetters}, are counts. Does not call the database or the broker.
      */
     public Map<String, Object> health() {
-        return messaging.health();
+        return parts.health();
     }
 
     /** @deprecated Use {@link #health}. */

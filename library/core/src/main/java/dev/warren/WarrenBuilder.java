@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Warren.Handler;
+import dev.warren.internal.check.Deployment;
+import dev.warren.internal.check.DeploymentCheck;
+import dev.warren.internal.check.StartupCheck;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -247,8 +250,33 @@ public final class WarrenBuilder {
      * @return why the start would be refused, each reason with its number of instances; empty if it would not
      */
     public List<String> checkSagas() throws SQLException {
-        var check = new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
-        return Sql.transact(engine.tables(), check::problems);
+        return Sql.transact(engine.tables(), storedSagas()::problems);
+    }
+
+    private ReleaseCheck storedSagas() {
+        return new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
+    }
+
+    /**
+     * Checks this build against its {@link #database} and {@link #broker}, for use before a deployment: privileges,
+     * migrations, the pool, broker permissions, stored sagas and events, and, with {@code messaging.management-uri},
+     * policies and limits. It changes nothing and takes no message from a queue. It blocks, for each part of the check
+     * at most for the {@link #startupTimeout}.
+     *
+     * @return each problem with its remedy, after a stable code such as {@code BROKER_PERMISSION:}. A part that was not
+     *     checked is listed as {@code NOT_CHECKED:}, or as {@code SAMPLED:} if only some of its events were decoded.
+     *     Empty if everything was checked and passed
+     * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
+     */
+    public List<String> check() throws InterruptedException {
+        if (!service.handlers.isEmpty() || !service.sagas.isEmpty()) {
+            service.requireHandlers();
+        }
+        return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
+    }
+
+    private Deployment deployment() {
+        return engine.deployment(service, definitions("/"));
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */
@@ -444,16 +472,18 @@ public final class WarrenBuilder {
 
     /**
      * Starts the service. Blocks until Warren's tables are created or up to date, and connects to the broker in the
-     * background. It waits for the broker only on the first start with a handler for a new {@linkplain Event#ordered()
-     * ordered} event type. Use {@link Warren#awaitBroker} to wait until the service consumes.
+     * background, after a check of its permissions that takes five seconds at most. It needs the broker only on the
+     * first start with a handler for a new {@linkplain Event#ordered() ordered} event type. Use
+     * {@link Warren#awaitBroker} to wait until the service consumes.
      *
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      * @throws IllegalStateException if the database cannot be used within the {@link #startupTimeout}; the message
-     *     contains the reason; or if {@link #checkSagas} finds a problem
+     *     contains the reason; if {@link #checkSagas} finds a problem; or if the broker denies access to the
+     *     service's own queues
      */
     public Warren start() throws InterruptedException {
         service.requireHandlers();
-        var parts = new ServiceParts(service, engine.newEngine(), true);
+        var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
         parts.start(messaging -> parts.serveHandlers(), startupTimeout);
         return new Warren(parts);
     }
@@ -481,7 +511,7 @@ public final class WarrenBuilder {
 
     private <I, S> Saga<I, S> saga(Function<Messaging, Commands<I, S>> serve) throws InterruptedException {
         service.requireNoHandlers();
-        var parts = new ServiceParts(service, engine.newEngine(), true);
+        var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
         return new Saga<>(new Warren(parts), parts.start(serve, startupTimeout));
     }
 

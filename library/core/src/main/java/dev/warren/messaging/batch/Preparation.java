@@ -69,7 +69,7 @@ final class Preparation {
                 // Flyway's own and the pool's: whatever it is, the service waits for it to pass.
                 String reason = UntrustedPeerException.of("the database", e)
                         .map(Throwable::getMessage)
-                        .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e));
+                        .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e) + remedy(e));
                 if (!reason.equals(trouble)) {
                     log.warn("Database setup failed and will be retried: {}", reason);
                 }
@@ -90,6 +90,15 @@ final class Preparation {
         } finally {
             checking = false;
         }
+    }
+
+    private static String remedy(Throwable e) {
+        return switch (Failures.sqlState(Failures.deepest(e)).orElse("")) {
+            case "53300" ->
+                "; raise the connection limit, or make the pool smaller: migrations need two more connections";
+            case "25006" -> "; connect to the primary, and turn off any read-only mode of the role or the pool";
+            default -> "";
+        };
     }
 
     private static String firstLine(Throwable e) {

@@ -42,7 +42,7 @@ record ApplicationRole(
             throw new MigrationsRefused(("TABLES_WITHHELD: role %s needs the SELECT, INSERT, UPDATE and DELETE"
                                     + " privileges on every table but lacks some on %s;")
                             .formatted(name, withheld)
-                    + " run deploy/postgres/privileges.sql");
+                    + " grant them, for example with deploy/postgres/privileges.sql");
         }
         if (byOwnerOnly && mayDefine) {
             throw new MigrationsRefused("MORE_THAN_DML: a secured service's datasources.default.username"

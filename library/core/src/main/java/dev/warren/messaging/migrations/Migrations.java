@@ -80,8 +80,20 @@ public final class Migrations {
             // Reporting the progress would take a third connection from the application's pool.
             migrateInTurn(Sessions.of(PatientConnections.borrowed(database, settings)));
         }
+        checkApplicationRole();
+    }
+
+    /** @throws MigrationsRefused {@code TABLES_WITHHELD}, {@code MORE_THAN_DML} */
+    public void checkApplicationRole() throws SQLException {
         try (var borrowed = BorrowedConnection.forReading(database)) {
             ApplicationRole.of(borrowed.connection()).check(settings.byOwnerOnly());
+        }
+    }
+
+    /** Runs a transaction on a connection that is opened as those of the migrations are. */
+    public <T> T asMigrationRole(Sql.Work<T> work) throws SQLException {
+        try (var ownPool = PatientConnections.ownPool(database, settings).orElse(null)) {
+            return Sql.transact(ownPool != null ? ownPool : PatientConnections.borrowed(database, settings), work);
         }
     }
 
