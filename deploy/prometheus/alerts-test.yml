@@ -96,6 +96,23 @@ tests:
                 Messages are accumulating in its queue. Read the cause under "broker" and "consuming" in GET /health of
                 the instance.
               runbook: 'docs/operations/runbooks-messaging.md#a-service-is-not-consuming'
+  - name: WarrenWorkStalled
+    interval: 30s
+    input_series:
+      - series: 'warren_work_stalled{application="order-service",instance="127.0.0.1:8080",job="warren",work="backlog"}'
+        values: '0+0x10 1+0x60'
+    alert_rule_test:
+      - { eval_time: 5m, alertname: WarrenWorkStalled, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: WarrenWorkStalled
+        exp_alerts:
+          - exp_labels: { application: 'order-service', instance: '127.0.0.1:8080', job: 'warren', severity: 'warning', work: 'backlog' }
+            exp_annotations:
+              summary: "Work of kind backlog has stalled in order-service"
+              description: >-
+                Work that is due has stayed unfinished for longer than messaging.health.stall-threshold. Read "progress"
+                in GET /health of the instance.
+              runbook: 'docs/operations/runbooks-messaging.md#work-has-stalled'
   - name: WarrenOutboxOld
     interval: 30s
     input_series:

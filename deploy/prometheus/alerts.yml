@@ -57,6 +57,16 @@ groups:
             instance.
           runbook: docs/operations/runbooks-messaging.md#a-service-is-not-consuming
 
+      - alert: WarrenWorkStalled
+        expr: warren_work_stalled == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "Work of kind {{ $labels.work }} has stalled in {{ $labels.application }}"
+          description: >-
+            Work that is due has stayed unfinished for longer than messaging.health.stall-threshold. Read "progress" in
+            GET /health of the instance.
+          runbook: docs/operations/runbooks-messaging.md#work-has-stalled
+
       - alert: WarrenOutboxOld
         expr: max by (application) (warren_outbox_oldest_age_seconds) > 30
         for: 1m

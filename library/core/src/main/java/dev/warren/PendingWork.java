@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.consume.OpenDeliveries;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.health.Unfinished;
 import dev.warren.RepeatPlanner.Plan;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
@@ -39,6 +40,9 @@ final class Repeats implements AutoCloseable {
     private final Clock clock;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private volatile @Nullable Thread thread;
+
+    /** When the next check is due, by {@link System#nanoTime}. A failed check does not move it. */
+    private volatile long checkDueAt = System.nanoTime();
 
     Repeats(String service, List<Repeat> repeats, Publisher publisher, DataSource database, Clock clock) {
         this.service = service;
@@ -86,9 +90,18 @@ final class Repeats implements AutoCloseable {
     private Duration untilNextCheck(Checked last) {
         Instant now = clock.instant();
         Instant next = last.plan().nextCheck(last.at());
-        return next.isBefore(now.plus(LONGEST_WAIT))
+        Duration wait = next.isBefore(now.plus(LONGEST_WAIT))
                 ? Duration.between(now, next).plusMillis(1)
                 : LONGEST_WAIT;
+        checkDueAt = System.nanoTime() + wait.toNanos();
+        return wait;
+    }
+
+    List<Unfinished> overdue() {
+        var late = Duration.ofNanos(System.nanoTime() - checkDueAt);
+        return thread == null
+                ? List.of()
+                : List.of(new Unfinished(Unfinished.Kind.DUE, late, "recurring events have not been scheduled"));
     }
 
     private Checked check(RepeatPlanner planner, Instant start) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.warren;
 
 import dev.warren.internal.check.StartupCheck;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.events.EventMessages;
@@ -28,7 +29,6 @@ final class ServiceParts {
     final SagaRuntime sagas;
     private final List<HandlerDefinition> definitions;
     private final Repeats repeats;
-    final OpenDeliveries deliveries;
 
     final Description service;
     final Messaging.Infrastructure infrastructure;
@@ -40,7 +40,6 @@ final class ServiceParts {
         this.messaging = messaging;
         this.check = check;
         infrastructure = messaging.infrastructure();
-        deliveries = OpenDeliveries.of(infrastructure.broker());
         Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
         var configuration = messaging.configuration();
         var messages = new EventMessages<>(
@@ -88,6 +87,7 @@ final class ServiceParts {
             answerRequests();
             heldEvents().keepOrder(() -> awaitBroker(timeout));
             repeats.start();
+            messaging.progress().add(Unfinished.Kind.DUE, repeats::overdue);
             return commands;
         } catch (InterruptedException | RuntimeException e) {
             close();

@@ -66,6 +66,7 @@ final class Bakery {
         warren = Warren.service("bakery")
                 .database(database)
                 .broker(vhost.amqpUri().toString())
+                .set("messaging.health.stall-threshold", Duration.ofSeconds(5))
                 .publishes(LoafOrdered.class, LoafCounted.class, Reminder.class)
                 .handler(
                         "oven",

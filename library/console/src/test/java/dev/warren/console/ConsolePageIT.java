@@ -177,6 +177,8 @@ class ConsolePageIT {
         check();
         open("overview");
         see("a:text('Handler oven is paused')");
+        see("li:has-text('Progress has a problem'):has-text('an ordered event has waited')");
+        see("li:has-text('Held events'):has-text(' s')");
         check();
         open("handlers");
         act("Resume");

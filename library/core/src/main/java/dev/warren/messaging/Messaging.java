@@ -2,6 +2,11 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.health.HealthSettings;
+import dev.warren.internal.health.ProgressMonitor;
+import dev.warren.internal.health.StoredWork;
+import dev.warren.internal.health.Unfinished.Kind;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.consume.Deliveries;
@@ -79,6 +84,7 @@ public final class Messaging implements AutoCloseable {
             RegistryConfiguration.class,
             MigrationsConfiguration.class,
             HandlerSettings.class,
+            HealthSettings.class,
             DeadLetterSettings.class,
             RequestSettings.class,
             RetentionSettings.class,
@@ -92,6 +98,7 @@ public final class Messaging implements AutoCloseable {
     private final RequestSettings requestSettings;
     private final TopologySettings topology;
     private final Cleaner cleaner;
+    private final ProgressMonitor progress;
     private final CountDownLatch tables = new CountDownLatch(1);
     private @Nullable ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private @Nullable Participant participant;
@@ -205,6 +212,7 @@ public final class Messaging implements AutoCloseable {
         retention = Settings.read(RetentionSettings.class, settings);
         requestSettings = Settings.read(RequestSettings.class, settings);
         topology = Settings.read(TopologySettings.class, settings);
+        progress = new ProgressMonitor(Settings.read(HealthSettings.class, settings).stallThreshold());
         cleaner = new Cleaner(
                 this.infrastructure.database(),
                 Stream.concat(retention.tables().stream(), infrastructure.aged().stream())
@@ -297,6 +305,10 @@ public final class Messaging implements AutoCloseable {
                 .description(
                         "Parked dead letters: messages that could not be handled and wait to be redriven or discarded")
                 .register(meters);
+        progress.measure(meters);
+        started.reportTo(progress, connector.deliveries());
+        progress.add(Kind.RETRIES, served(retryQueues)::overdue);
+        progress.add(Kind.UNSENT, new StoredWork(service, database, clock, progress.threshold()));
         registry = new Registry(name, links, configuration.registry(), meters, clock);
         runtime = started;
         links.publishing().start();
@@ -356,6 +368,7 @@ public final class Messaging implements AutoCloseable {
         infrastructure.clock().follow(infrastructure.database(), this::isIdle);
         served(deadLetters).start(served(links).consuming(), this::isIdle);
         served(retryQueues).start();
+        progress.start();
         // Whoever has waited for the tables may submit a command at once.
         served(runtime).open();
         tables.countDown();
@@ -449,6 +462,16 @@ public final class Messaging implements AutoCloseable {
         return configuration;
     }
 
+    @API(status = API.Status.INTERNAL)
+    public ProgressMonitor progress() {
+        return progress;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public OpenDeliveries openDeliveries() {
+        return served(connector).deliveries();
+    }
+
     /** Returns the running service, or empty before {@code serve} is called. */
     public Optional<ServiceRuntime<?, ?, ?, ?, ?>> runtime() {
         return Optional.ofNullable(runtime);
@@ -512,6 +535,7 @@ public final class Messaging implements AutoCloseable {
         var serving = served(runtime);
         var details = serving.condition().inWords();
         serving.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
+        progress.describe(details);
         details.put("clock", clockWarning().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
         served(bindings).lastGap().ifPresent(gap -> details.put("queueGap", gap));
@@ -538,6 +562,7 @@ public final class Messaging implements AutoCloseable {
      */
     @Override
     public void close() throws InterruptedException {
+        progress.close();
         infrastructure.clock().close();
         if (runtime != null) {
             served(registry).close();

@@ -5,7 +5,8 @@ import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js"
 import {queueTable} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
-const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap"]);
+const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "oldestWorkSeconds"]);
+const WORK = {unsent: "Unsent events", retries: "Overdue retries", due: "Deadlines and recurring events", held: "Held events", backlog: "Next message of a queue"};
 const DEEP_QUEUE = 1000;
 
 const isUp = (state) => state === "up" || state === "yes" || state === true;
@@ -42,6 +43,7 @@ export function overviewView(source, {link}) {
             card("Queues", queueTable(overview.queues))),
           h("div", {class: "stack"},
             card("Health", health(overview.health)),
+            card("Oldest unfinished work", oldestWork(overview.health.oldestWorkSeconds ?? {})),
             card("Recent actions", recentActions(activity)))),
       ];
     },
@@ -86,6 +88,9 @@ function attention({health, totals, queues}, link) {
 
 const health = (details) => h("ul", {class: "rows compact"}, components(details).map(({name, up}) =>
   h("li", null, h("div", null, name), up ? badge("Up", "good") : badge("Problem", "bad"))));
+
+const oldestWork = (seconds) => h("ul", {class: "rows compact"}, Object.entries(seconds).map(([kind, age]) =>
+  h("li", null, h("div", null, WORK[kind] ?? kind), age > 0 ? `${number(age)} s` : "–")));
 
 function recentActions(activity) {
   if (!activity) return empty("Loading", "Reading the audit log.", "clock");

@@ -2,6 +2,7 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.health.Unfinished;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -80,11 +81,14 @@ public final class RetryQueueWatch implements AutoCloseable {
     }
 
     /** Returns by how much a retry that is still in a retry queue may be late. Up to ten seconds is normal. */
-    public Duration overdue() {
+    public List<Unfinished> overdue() {
         Instant now = context.machine().now();
         return occupied.entrySet().stream()
-                .map(it -> Duration.between(it.getValue().since().plus(it.getKey()), now))
-                .reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
+                .map(it -> new Unfinished(
+                        Unfinished.Kind.RETRIES,
+                        Duration.between(it.getValue().since().plus(it.getKey()), now),
+                        "a retry in queue " + context.service().retryQueue(it.getKey()) + " has been overdue"))
+                .toList();
     }
 
     private void run() throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.warren.internal.runtime;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.consume.OpenDeliveries;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -28,6 +29,7 @@ public final class BrokerConnector {
     private final List<Address> addresses;
     private final @Nullable Declaration declaration;
     private final Bindings bindings;
+    private final OpenDeliveries deliveries;
 
     /** @param declaration null if an administrator creates the exchanges and queues */
     public BrokerConnector(
@@ -36,6 +38,11 @@ public final class BrokerConnector {
         this.addresses = addresses;
         this.declaration = declaration;
         this.bindings = bindings;
+        deliveries = new OpenDeliveries(broker);
+    }
+
+    public OpenDeliveries deliveries() {
+        return deliveries;
     }
 
     public Link link(String name) {
@@ -59,7 +66,7 @@ public final class BrokerConnector {
         var nodes = new ArrayList<>(addresses);
         Collections.shuffle(nodes);
         try {
-            Connection connection = Connections.open(broker, threads, nodes, name);
+            Connection connection = Connections.open(deliveries.observe(broker), threads, nodes, name);
             prepare(connection, needsJournal);
             return connection;
         } catch (IOException e) {

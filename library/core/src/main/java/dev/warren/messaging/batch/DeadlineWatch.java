@@ -1,5 +1,8 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.health.Unfinished.Kind;
+import java.util.Objects;
 import dev.warren.internal.publish.PollSchedule;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
@@ -34,6 +37,8 @@ final class DeadlineWatch<S, I> {
     /** A service with a deadline nearer than this is not idle. */
     private static final Duration FAR = Duration.ofMinutes(10);
 
+    private static final Duration LONGEST_BETWEEN_POLLS = Duration.ofSeconds(10);
+
     private final Database database;
     private final States<?, S, I> states;
     private final Outgoing outgoing;
@@ -44,6 +49,11 @@ final class DeadlineWatch<S, I> {
     private volatile boolean deadlinesExpected = true;
     private volatile int overdue;
 
+    /** A time at which a deadline that is still open had already expired; null if none has. */
+    private volatile @Nullable Instant dueSince;
+
+    private volatile long polledAt = System.nanoTime();
+
     DeadlineWatch(Database database, States<?, S, I> states, Outgoing outgoing) {
         this.database = database;
         this.states = states;
@@ -53,6 +63,18 @@ final class DeadlineWatch<S, I> {
     /** The number of deadlines that have expired and are not decided yet; from any thread. */
     int overdue() {
         return overdue;
+    }
+
+    /** From any thread. */
+    List<Unfinished> unfinished(Instant now) {
+        var unchecked = Duration.ofNanos(System.nanoTime() - polledAt);
+        if (unchecked.compareTo(LONGEST_BETWEEN_POLLS) > 0) {
+            return List.of(new Unfinished(Kind.DUE, unchecked, "deadlines have not been checked"));
+        }
+        Instant since = dueSince;
+        return since == null
+                ? List.of()
+                : List.of(new Unfinished(Kind.DUE, Duration.between(since, now), "a deadline has been overdue"));
     }
 
     /** Deadlines may expire only while messages go out, and only after they were extended by the time they did not. */
@@ -160,7 +182,18 @@ final class DeadlineWatch<S, I> {
         overdue = deadlinesExpected
                 ? states.due(transaction, now, MOST_OVERDUE_COUNTED).size()
                 : 0;
+        dueSince = overdue > 0 && publishing ? oldestDue(transaction, now) : null;
+        polledAt = System.nanoTime();
         return isIdle;
+    }
+
+    /** {@link States#due} does not return times, so this halves the known age until a deadline is at least that old. */
+    private Instant oldestDue(Connection transaction, Instant now) throws SQLException {
+        Duration age = Duration.between(Objects.requireNonNullElse(dueSince, now), now);
+        while (age.compareTo(NEAR) > 0 && states.due(transaction, now.minus(age), 1).isEmpty()) {
+            age = age.dividedBy(2);
+        }
+        return now.minus(age);
     }
 
     /**

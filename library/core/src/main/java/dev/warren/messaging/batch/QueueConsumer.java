@@ -29,6 +29,11 @@ public interface QueueConsumer {
     @Nullable
     String consumerProblem();
 
+    /** Returns whether a queue is expected to stand still, because its handler is paused or may run for long. */
+    default boolean mayWait(String queue) {
+        return false;
+    }
+
     /** Why it is waiting for the database, or null. */
     @Nullable
     String databaseProblem();

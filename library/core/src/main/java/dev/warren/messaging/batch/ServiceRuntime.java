@@ -2,6 +2,12 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.health.ProgressMonitor;
+import dev.warren.internal.health.QueueMovement;
+import dev.warren.internal.health.Unfinished.Kind;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import dev.warren.internal.consume.Background;
 import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.internal.consume.Deliveries;
@@ -208,7 +214,12 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 .filter(Participant::catchesUp)
                 .map(it -> new CatchUp(
                         it, journal, this.handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
-        depths = new QueueDepths(consuming, resources.bindings().queues(), resources.meters());
+        depths = new QueueDepths(
+                consuming,
+                Stream.concat(resources.bindings().queues().stream(), participant.routes().queues().stream())
+                        .distinct()
+                        .toList(),
+                resources.meters());
         measure(resources.meters());
     }
 
@@ -240,6 +251,18 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                         it -> it.decider.map(loop -> loop.deadlines.overdue()).orElse(0))
                 .description("Deadlines that have expired but are not processed yet, counted up to 1000")
                 .register(meters);
+    }
+
+    /** Lets the monitor see the deadlines and the queues that the service consumes. */
+    public void reportTo(ProgressMonitor progress, OpenDeliveries open) {
+        decider.ifPresent(it ->
+                progress.add(Kind.DUE, () -> it.deadlines.unfinished(resources.machine().now())));
+        var queues = new TreeSet<>(participant.queues().keySet());
+        queues.addAll(participant.routes().queues());
+        queues.add(participant.deadQueue());
+        Predicate<String> mayWait = queue -> catchUp.map(CatchUp::trouble).isPresent()
+                || handlers.filter(it -> it.mayWait(queue)).isPresent();
+        progress.add(Kind.BACKLOG, new QueueMovement(queues, depths, open, mayWait));
     }
 
     public Commands<I, S> commands() {

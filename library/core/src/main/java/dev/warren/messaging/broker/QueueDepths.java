@@ -2,6 +2,8 @@ package dev.warren.messaging.broker;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.time.Duration;
+import java.util.Optional;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -34,6 +36,7 @@ public final class QueueDepths implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("queue-depths").daemon().factory());
     private @Nullable Channel channel;
+    private volatile long respondedAt = System.nanoTime();
 
     public QueueDepths(Link link, List<String> queues, MeterRegistry meters) {
         this.link = link;
@@ -45,6 +48,16 @@ public final class QueueDepths implements AutoCloseable {
                             "Messages ready for delivery in a queue of the service; NaN while the count is unknown")
                     .register(meters);
         }
+    }
+
+    /** Returns the number of ready messages, or empty if it is unknown. */
+    public Optional<Long> ready(String queue) {
+        return Optional.ofNullable(ready.get(queue)).map(Double::longValue);
+    }
+
+    /** Returns the time since the broker reported a depth, or refused to. */
+    public Duration sinceLastResponse() {
+        return Duration.ofNanos(System.nanoTime() - respondedAt);
     }
 
     public void start() {
@@ -60,8 +73,12 @@ public final class QueueDepths implements AutoCloseable {
                     channel = Link.channel(connection);
                 }
                 ready.put(queue, (double) channel.queueDeclarePassive(queue).getMessageCount());
+                respondedAt = System.nanoTime();
             } catch (IOException | ShutdownSignalException e) {
                 ready.remove(queue);
+                if (channel != null && BrokerTrouble.refusal(channel.getCloseReason()) != 0) {
+                    respondedAt = System.nanoTime();
+                }
                 log.debug("Could not read the depth of queue {}: {}", queue, e.toString());
             }
         }

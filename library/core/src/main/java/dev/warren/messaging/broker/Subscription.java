@@ -59,6 +59,11 @@ public final class Subscription {
         });
     }
 
+    /** Returns the queue that a subscription's consumer tag names. */
+    public static String queueOf(String consumerTag) {
+        return consumerTag.replaceFirst("-[-0-9a-f]{36}$", "");
+    }
+
     /** Completes with the reason when the broker or the network has ended it. */
     public CompletableFuture<String> gone() {
         return gone;

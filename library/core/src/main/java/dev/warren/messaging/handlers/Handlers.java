@@ -236,6 +236,15 @@ public final class Handlers implements QueueConsumer {
         queues.resume(name);
     }
 
+    @Override
+    public boolean mayWait(String queue) {
+        return monitor.hasLongCall(queue)
+                || application.handlers().stream()
+                        .anyMatch(it -> it.hasOwnQueue()
+                                && queues.isPaused(it.name())
+                                && it.queue(service).equals(queue));
+    }
+
     /** Adds the state of each handler to the service's health details. */
     public void describe(Map<String, Object> health) {
         var overdue = monitor.describeOverdue();

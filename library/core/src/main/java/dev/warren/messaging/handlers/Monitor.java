@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 final class Monitor {
 
     private static final Logger log = LoggerFactory.getLogger(Monitor.class);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
     private record Meters(Timer duration, Counter failures) {}
 
@@ -75,6 +76,14 @@ final class Monitor {
 
     private Stream<Watch> overdue() {
         return running.values().stream().filter(Watch::isOverdue);
+    }
+
+    /** Returns whether a call for a message of the queue is within a timeout that is longer than the default. */
+    boolean hasLongCall(String queue) {
+        return running.values().stream()
+                .anyMatch(it -> it.timeout().compareTo(DEFAULT_TIMEOUT) > 0
+                        && !it.isOverdue()
+                        && it.task.incoming().route().queue().equals(queue));
     }
 
     /** Describes the longest-running call of each handler that is overdue, with its stack. */

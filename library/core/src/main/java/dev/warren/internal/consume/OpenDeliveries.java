@@ -1,5 +1,12 @@
-package dev.warren;
+package dev.warren.internal.consume;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import dev.warren.messaging.broker.Subscription;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -20,38 +27,53 @@ import java.util.concurrent.atomic.LongAdder;
  * It observes every consumer through the client's metrics hook, and passes each call on to the application's
  * collector. Thread-safe.
  */
-final class OpenDeliveries implements MetricsCollector {
+@API(status = INTERNAL)
+public final class OpenDeliveries implements MetricsCollector {
 
-    private record Consumers(Set<String> acknowledging, NavigableSet<Long> tags) {}
+    private record Consumers(String queue, Set<String> acknowledging, NavigableSet<Long> tags) {}
 
     private final MetricsCollector next;
     private final Map<Channel, Consumers> channels = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> acknowledged = new ConcurrentHashMap<>();
     private final LongAdder received = new LongAdder();
 
     private volatile int waiters;
 
-    private OpenDeliveries(MetricsCollector next) {
-        this.next = next;
+    public OpenDeliveries(ConnectionFactory broker) {
+        next = Objects.requireNonNullElseGet(broker.getMetricsCollector(), NoOpMetricsCollector::new);
     }
 
-    /** Observes the connections that the factory opens from now on. It replaces the observer of an earlier start. */
-    static OpenDeliveries of(ConnectionFactory broker) {
-        MetricsCollector present = broker.getMetricsCollector();
-        var deliveries = new OpenDeliveries(
-                present instanceof OpenDeliveries earlier
-                        ? earlier.next
-                        : Objects.requireNonNullElseGet(present, NoOpMetricsCollector::new));
-        broker.setMetricsCollector(deliveries);
-        return deliveries;
+    /** Returns a copy whose connections are observed, because other services may use the same factory. */
+    public ConnectionFactory observe(ConnectionFactory broker) {
+        var copy = broker.clone();
+        copy.setMetricsCollector(this);
+        return copy;
     }
 
-    int count() {
+    public int count() {
         channels.keySet().removeIf(channel -> !channel.isOpen());
         return channels.values().stream().mapToInt(it -> it.tags().size()).sum();
     }
 
+    /** Identifies the first open delivery on each of a queue's channels. */
+    public Set<Object> oldest(String queue) {
+        return channels.entrySet().stream()
+                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
+                .flatMap(it -> Stream.ofNullable(it.getValue().tags().ceiling(0L)).map(tag -> List.of(it.getKey(), tag)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how many acknowledgements have been sent for a queue so far. One may cover several messages. */
+    public long acknowledged(String queue) {
+        return acknowledgements(queue).sum();
+    }
+
+    private LongAdder acknowledgements(String queue) {
+        return acknowledged.computeIfAbsent(queue, it -> new LongAdder());
+    }
+
     /** Blocks until no delivery is open, or the timeout expires. */
-    synchronized void awaitNone(Duration timeout) throws InterruptedException {
+    public synchronized void awaitNone(Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         waiters++;
         try {
@@ -74,7 +96,7 @@ final class OpenDeliveries implements MetricsCollector {
     }
 
     /** Returns how many messages that need an acknowledgement have arrived so far. */
-    long received() {
+    public long received() {
         return received.sum();
     }
 
@@ -83,7 +105,7 @@ final class OpenDeliveries implements MetricsCollector {
         if (!autoAck) {
             channels.keySet().removeIf(it -> !it.isOpen());
             channels.computeIfAbsent(
-                            channel, it -> new Consumers(ConcurrentHashMap.newKeySet(), new ConcurrentSkipListSet<>()))
+                            channel, it -> new Consumers(Subscription.queueOf(consumerTag), ConcurrentHashMap.newKeySet(), new ConcurrentSkipListSet<>()))
                     .acknowledging()
                     .add(consumerTag);
         }
@@ -118,6 +140,10 @@ final class OpenDeliveries implements MetricsCollector {
 
     @Override
     public void basicAck(Channel channel, long deliveryTag, boolean multiple) {
+        Consumers consumers = channels.get(channel);
+        if (consumers != null) {
+            acknowledgements(consumers.queue()).increment();
+        }
         settle(channel, deliveryTag, multiple);
         next.basicAck(channel, deliveryTag, multiple);
     }

@@ -1,0 +1,21 @@
+package dev.warren.internal.health;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.Setting;
+import dev.warren.messaging.Settings;
+import java.time.Duration;
+import org.apiguardian.api.API;
+
+@Setting.Group(name = "messaging.health", meaning = "When health reports a problem, under `messaging.health`.")
+@API(status = INTERNAL)
+public record HealthSettings(
+        @Setting(
+                usual = "40s",
+                meaning = "How long due work may stay unfinished before health, metrics and the log report a stall")
+        Duration stallThreshold) {
+
+    public HealthSettings {
+        Settings.between("messaging.health.stall-threshold", stallThreshold, Duration.ofSeconds(1), Duration.ofDays(1));
+    }
+}
