@@ -65,7 +65,7 @@ const forecast = ({matching, handled, failing, skipped}) => notice(handled === m
   h("strong", null, `${number(handled)} of ${number(matching)} would be handled`),
   h("ul", null,
     Object.entries(failing).map(([reason, count]) => h("li", null, `${number(count)} would fail again: ${brief(reason)}`)),
-    skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional`)));
+    skipped > 0 && h("li", null, `${number(skipped)} not tried, because the handler is non-transactional or the event was never published`)));
 
 async function follow(source, started, {progress, isOpen}) {
   let redrive = started;

@@ -2,6 +2,7 @@ package dev.warren.internal.publish;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
@@ -16,12 +17,15 @@ import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -45,8 +49,12 @@ public final class OutboxSweep {
     private final Outbox outbox;
     private final Outgoing outgoing;
     private final OutboxConfiguration settings;
+    private final Parking parking;
+    private final ProblemLog problems = new ProblemLog(log);
     private final PollSchedule polls = new PollSchedule();
     private final List<UUID> confirmed = new ArrayList<>();
+    private final Map<UUID, Duration> postponed = new HashMap<>();
+    private final Map<UUID, String> unpublishable = new HashMap<>();
     private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
     private boolean publishing;
     private boolean moreWaits;
@@ -55,7 +63,21 @@ public final class OutboxSweep {
     private volatile Backlog backlog = new Backlog(0, null);
     private volatile @Nullable String outage;
 
+    /** Moves an outbox row to the dead letters. */
+    public interface Parking {
+        void park(Connection transaction, UUID id, String reason, Instant now) throws SQLException;
+    }
+
+    /** Creates a sweep that leaves the messages that the broker cannot take in the outbox. */
     public OutboxSweep(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings) {
+        this(transactions, outbox, outgoing, settings, (transaction, id, reason, now) -> {
+            throw new IllegalStateException("this runtime has no dead-letter table");
+        });
+    }
+
+    public OutboxSweep(
+            Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings, Parking parking) {
+        this.parking = parking;
         this.transactions = transactions;
         this.outbox = outbox;
         this.outgoing = outgoing;
@@ -112,6 +134,7 @@ public final class OutboxSweep {
         var pause = new CountDownLatch(1);
         do {
             confirmed.addAll(outgoing.takeConfirmed());
+            storeRefusals(machine.now());
             attempt(this::deleteConfirmed);
         } while (!failed
                 && !outgoing.isIdle()
@@ -135,6 +158,7 @@ public final class OutboxSweep {
         if (failed && !isDue) {
             return;
         }
+        storeRefusals(now);
         boolean isQuiet = !confirmed.addAll(outgoing.takeConfirmed());
         // Otherwise the deletion shares the transaction of the next poll.
         if (moreWaits || !outgoing.isHalfEmpty() || confirmed.size() >= MOST_CLAIMED || (isQuiet && !isDue)) {
@@ -143,6 +167,42 @@ public final class OutboxSweep {
         // A backlog drains as fast as it is confirmed.
         if (isDue || (publishing && moreWaits && outgoing.isHalfEmpty())) {
             attempt(() -> poll(now, isDue));
+        }
+    }
+
+    private void storeRefusals(Instant now) {
+        unpublishable.putAll(outgoing.takeUnpublishable());
+        postponed.putAll(outgoing.takePostponed());
+        if (!postponed.isEmpty()) {
+            attempt(() -> {
+                transact(transaction -> {
+                    outbox.postpone(transaction, postponed, now);
+                    return true;
+                });
+                outgoing.forget(List.copyOf(postponed.keySet()));
+                postponed.clear();
+            });
+        }
+        if (postponed.isEmpty()) {
+            unpublishable.forEach((id, reason) -> park(id, reason, now));
+            unpublishable.clear();
+        }
+    }
+
+    /** After a failure, the row is published and refused again when its delay has passed. */
+    private void park(UUID id, String reason, Instant now) {
+        try {
+            Availability.call(transactions, transaction -> {
+                parking.park(transaction, id, reason, now);
+                return true;
+            });
+            log.error("Message {} cannot be published and is parked as a dead letter: {}", id, reason);
+            problems.ended("parking", "Messages that cannot be published are moved to the dead letters again");
+        } catch (SQLException | RuntimeException | OutOfMemoryError e) {
+            problems.occurred(
+                    "parking",
+                    "Message %s cannot be published (%s) and stays in the outbox, because it cannot be parked: %s"
+                            .formatted(id, reason, Failures.reason(e)));
         }
     }
 
@@ -167,6 +227,7 @@ public final class OutboxSweep {
                     ? List.of()
                     : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         });
+        problems.ended("failure", "The sweep of the outbox works again");
         claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
         // Large ones are claimed as others have left, so there may be more of them.
         moreWaits = room > 0
@@ -183,10 +244,8 @@ public final class OutboxSweep {
         outgoing.forget(confirmed);
         confirmed.clear();
         failed = false;
-        if (outage != null) {
-            log.info("The database is available again, and the outbox is swept");
-            outage = null;
-        }
+        outage = null;
+        problems.ended("outage", "The database is available again, and the outbox is swept");
         return result;
     }
 
@@ -210,21 +269,19 @@ public final class OutboxSweep {
     }
 
     private void report(Throwable failure) {
-        String before = outage;
         outage = Availability.outage(transactions, failure)
                 .map(Failures::describeOutage)
                 .orElse(null);
         if (outage != null) {
-            if (before == null) {
-                log.warn("The outbox is not swept until the database recovers: {}", outage);
-            }
+            problems.occurred("outage", "The outbox is not swept until the database recovers: " + outage);
         } else if (Failures.isLostConnection(failure)) {
             polls.hurry();
         } else {
             // The statement may have exceeded its time limit.
             claimLimit = Math.max(1, claimLimit / 4);
-            log.error(
-                    "The sweep of the outbox failed and will be retried with less work: {}", Failures.reason(failure));
+            problems.occurred(
+                    "failure",
+                    "The sweep of the outbox failed and will be retried with less work: " + Failures.reason(failure));
         }
     }
 }

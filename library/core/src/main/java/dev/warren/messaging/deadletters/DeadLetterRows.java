@@ -2,6 +2,7 @@ package dev.warren.messaging.deadletters;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
@@ -19,16 +20,17 @@ final class DeadLetterRows {
 
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 
-    /** A copy that arrives twice changes nothing; a failure after a redrive, or after anything else, opens the row again. */
-    private static final String STORE = """
+    private static final String REOPEN = """
             insert into /*warren.*/dead_letters (id, message_id, body_hash, type, reason, handler, attempts,
                                       first_failed_at, last_failed_at, status, version, properties, body)
             values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             on conflict (message_id, body_hash) do update
             set reason = excluded.reason, handler = excluded.handler, properties = excluded.properties,
                 attempts = greatest(dead_letters.attempts, excluded.attempts),
-                last_failed_at = excluded.last_failed_at, status = 'PARKED', version = dead_letters.version + 1
-            where excluded.last_failed_at > dead_letters.last_failed_at""";
+                last_failed_at = excluded.last_failed_at, status = 'PARKED', version = dead_letters.version + 1""";
+
+    /** A copy that arrives twice changes nothing; a failure after a redrive, or after anything else, opens the row again. */
+    private static final String STORE = REOPEN + " where excluded.last_failed_at > dead_letters.last_failed_at";
 
     /** With no more of the body than somebody wants to see. */
     private static final String SELECT = """
@@ -47,25 +49,29 @@ final class DeadLetterRows {
                     when dead_letters.message_id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
                     then dead_letters.message_id::uuid end)""".formatted(Recipient.INBOX_ID_SQL);
 
-    /** What was sent back and is in the inbox was handled. */
-    private static final String SETTLE =
-            "update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1 where status = 'REDRIVEN' and "
-                    + IS_IN_INBOX;
+    /** What was sent back and is in the inbox was handled. So was an unpublished event that has left the outbox. */
+    private static final String SETTLE = """
+            update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1
+            where status = 'REDRIVEN' and case when handler = ?
+                then not exists (select from /*warren.*/outbox where outbox.id = dead_letters.id) else %s end""".formatted(IS_IN_INBOX);
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
             and (?::text is null or position(lower(?) in lower(reason)) > 0)""";
 
     private final Participant participant;
+    private final UnpublishedEvents unpublished;
 
     DeadLetterRows(Participant participant) {
         this.participant = participant;
+        this.unpublished = new UnpublishedEvents(participant);
     }
 
-    void store(Connection transaction, DeadLetter letter) throws SQLException {
+    /** @param mayBeRepeat whether the same failure can arrive twice, as it can from the dead-letter queue */
+    void store(Connection transaction, DeadLetter letter, boolean mayBeRepeat) throws SQLException {
         Sql.update(
                 transaction,
-                STORE,
+                mayBeRepeat ? STORE : REOPEN,
                 letter.id(),
                 letter.messageId(),
                 hash(letter, letter.body()),
@@ -77,12 +83,32 @@ final class DeadLetterRows {
                 letter.lastFailedAt(),
                 letter.status(),
                 letter.version(),
-                WireProperties.write(letter.properties()),
+                stored(letter, letter.properties(), letter.body()),
                 letter.body());
     }
 
+    /**
+     * An older release would redrive an unpublished event to the service's own queue, so no other service would get it.
+     * That release refuses a dead letter that states the size of its whole body. {@link #whole} removes the header.
+     */
+    private byte[] stored(DeadLetter letter, BasicProperties properties, byte[] body) {
+        boolean isGuarded = unpublished.includes(letter) && MessageSize.wholeBody(properties).isEmpty();
+        return WireProperties.write(isGuarded ? MessageSize.firstPartOf(body.length, properties) : properties);
+    }
+
+    /** Gives an unpublished event that an older release has stored the label by which {@link #settle} finds it. */
+    void labelUnpublished(Connection transaction, DeadLetter letter) throws SQLException {
+        Sql.update(
+                transaction,
+                "update /*warren.*/dead_letters set handler = ?, body_hash = ? where id = ? and handler = ?",
+                unpublished.label(),
+                Recipient.of(participant, unpublished.label()).bodyHash(letter.body()),
+                letter.id(),
+                participant.name());
+    }
+
     void settle(Connection transaction) throws SQLException {
-        Sql.update(transaction, SETTLE, Recipient.labelPrefix(participant));
+        Sql.update(transaction, SETTLE, unpublished.label(), Recipient.labelPrefix(participant));
     }
 
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
@@ -156,7 +182,7 @@ final class DeadLetterRows {
                     select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
                 messageId,
                 edit.type().orElse(letter.type()),
-                WireProperties.write(edit.of(letter.properties())),
+                stored(letter, edit.of(letter), body),
                 body,
                 hash,
                 letter.id(),
@@ -180,7 +206,9 @@ final class DeadLetterRows {
     }
 
     private static DeadLetter whole(Row row) throws SQLException {
-        return letter(row, WireProperties.read(row.bytes("properties")));
+        var properties = WireProperties.read(row.bytes("properties"));
+        boolean isGuarded = MessageSize.wholeBody(properties).equals(Optional.of(row.number("size")));
+        return letter(row, isGuarded ? UnpublishedEvents.without(properties, List.of(MessageSize.WHOLE_BODY)) : properties);
     }
 
     private static DeadLetter listed(Row row) throws SQLException {

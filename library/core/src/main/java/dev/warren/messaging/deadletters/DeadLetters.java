@@ -1,5 +1,6 @@
 package dev.warren.messaging.deadletters;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.uuid.Generators;
@@ -71,6 +72,7 @@ public final class DeadLetters implements AutoCloseable {
     private final Settings settings;
     private final Clock clock;
     private final DeadLetterRows rows;
+    private final UnpublishedEvents unpublished;
     private final Outbox outbox = new Outbox();
     private final Erasures erasures;
     private volatile @Nullable Drain drain;
@@ -91,6 +93,7 @@ public final class DeadLetters implements AutoCloseable {
             Clock clock) {
         this.trial = trial;
         this.rows = new DeadLetterRows(participant);
+        this.unpublished = new UnpublishedEvents(participant);
         this.participant = participant;
         this.database = database;
         this.relay = relay;
@@ -125,15 +128,33 @@ public final class DeadLetters implements AutoCloseable {
         Sql.transact(database, transaction -> {
             erasures.holdOff(transaction);
             for (Delivery delivery : deliveries) {
-                var letter = DeadLetter.of(Erasures.searchable(delivery), now());
-                byte[] properties = WireProperties.write(letter.properties());
-                if (!erasures.mustForget(
-                        transaction, letter.messageId(), letter.type(), properties, letter.body(), now())) {
-                    rows.store(transaction, letter);
-                }
+                store(transaction, rows, erasures, DeadLetter.of(Erasures.searchable(delivery), now()), true, now());
             }
             return deliveries.size();
         });
+    }
+
+    /** Moves a message that the broker cannot take from the outbox to the dead letters, whole. Called by Warren. */
+    @API(status = INTERNAL)
+    public static void park(Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
+            throws SQLException {
+        var erasures = new Erasures(privacy);
+        erasures.holdOff(transaction);
+        Optional<Message> message = new Outbox().remove(transaction, id);
+        if (message.isPresent()) {
+            var delivery = new UnpublishedEvents(service).toDeadLetter(message.get(), reason, now);
+            var letter = DeadLetter.of(Erasures.searchable(delivery), now);
+            store(transaction, new DeadLetterRows(service), erasures, letter, false, now);
+        }
+    }
+
+    private static void store(
+            Connection transaction, DeadLetterRows rows, Erasures erasures, DeadLetter letter, boolean mayBeRepeat, Instant now)
+            throws SQLException {
+        byte[] properties = WireProperties.write(letter.properties());
+        if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
+            rows.store(transaction, letter, mayBeRepeat);
+        }
     }
 
     /** Finds out what became of those that were redriven. */
@@ -189,6 +210,9 @@ public final class DeadLetters implements AutoCloseable {
      * without waiting for it to be handled. If it fails again, it is parked again without retries. An unreadable
      * copy of a message that was already handled stays parked.
      *
+     * <p>An event of this service that the broker refused is published to its original exchange and routing key
+     * instead. It counts as handled when the broker confirms it.
+     *
      * @param force whether to redrive a message that is older than the inbox's retention period, in which case the
      *     inbox cannot detect that a duplicate was already handled
      * @param actor who performs the action, for the audit log
@@ -200,12 +224,15 @@ public final class DeadLetters implements AutoCloseable {
         boolean failsAgain = isUnreadableDuplicate(id);
         DeadLetter redriven = act(id, Action.REDRIVEN, actor, force ? "forced" : null, (letter, transaction) -> {
             requireWhole(letter);
-            if (!force) {
+            boolean isUnpublished = unpublished.includes(letter);
+            if (isUnpublished) {
+                rows.labelUnpublished(transaction, letter);
+            } else if (!force) {
                 requireRemembered(letter);
             }
-            if (!failsAgain) {
+            if (isUnpublished || !failsAgain) {
                 rows.set(transaction, id, Status.REDRIVEN);
-                sent.add(redriven(letter));
+                sent.add(isUnpublished ? UnpublishedEvents.toEvent(letter) : redriven(letter));
                 outbox.insert(transaction, sent, now());
             }
         });
@@ -338,11 +365,11 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {
-        return Forecast.of(ids, rows, database, trial, letter -> {
+        return Forecast.of(ids, rows, database, trial, unpublished, letter -> {
             if (MessageSize.wholeBody(letter.properties()).isPresent()) {
                 return Optional.of("the body is truncated and must be edited first");
             }
-            return !force && letter.firstFailedAt().isBefore(now().minus(settings.inboxKeeps()))
+            return !force && !unpublished.includes(letter) && letter.firstFailedAt().isBefore(now().minus(settings.inboxKeeps()))
                     ? Optional.of("older than the inbox's retention period, so a redrive requires force")
                     : Optional.empty();
         });
@@ -383,7 +410,7 @@ public final class DeadLetters implements AutoCloseable {
 
     private Message redriven(DeadLetter letter) {
         var recipient = Recipient.of(participant, letter.handler());
-        var properties = Headers.with(recipient.address(letter.properties()), FailedMessages.REDRIVEN, true)
+        var properties = Headers.with(recipient.address(UnpublishedEvents.withoutFailure(letter.properties())), FailedMessages.REDRIVEN, true)
                 .builder()
                 .deliveryMode(2)
                 .build();
@@ -391,7 +418,7 @@ public final class DeadLetters implements AutoCloseable {
                 Generators.timeBasedEpochGenerator().generate(),
                 participant.ownExchange(),
                 recipient.queue(letter.type()),
-                MessageSize.fitting(properties),
+                properties,
                 letter.body());
     }
 

@@ -7,8 +7,11 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.retry.FailedMessages;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -22,7 +25,8 @@ import org.apiguardian.api.API;
  * @param type the new value of the type property and of the {@code cloudEvents:type} header
  * @param contentType the new content type; if empty, and a JSON object replaces a CBOR or Protobuf body, it becomes
  *     JSON
- * @param headers the headers to set; a null value removes the header
+ * @param headers the headers to set; a null value removes the header. The headers that record the original
+ *     destination and a truncated body cannot be changed
  */
 @API(status = STABLE)
 public record Edit(
@@ -33,13 +37,20 @@ public record Edit(
         Optional<String> contentType,
         Map<String, String> headers) {
 
-    BasicProperties of(BasicProperties before) {
+    private static final List<String> KEPT = List.of(
+            MessageSize.WHOLE_BODY, FailedMessages.UNPUBLISHABLE, FailedMessages.EXCHANGE, FailedMessages.ROUTING_KEY);
+
+    BasicProperties of(DeadLetter letter) {
+        BasicProperties before = letter.properties();
         var after = new HashMap<>(Headers.of(before));
-        body.ifPresent(whole -> after.remove(MessageSize.WHOLE_BODY));
         messageId.ifPresent(id -> after.put("cloudEvents:id", id));
         type.ifPresent(name -> after.put("cloudEvents:type", name));
         // What becomes null is removed.
         headers.forEach((name, value) -> after.compute(name, (same, old) -> value));
+        KEPT.forEach(name -> after.compute(name, (same, edited) -> Headers.of(before).get(name)));
+        if (body.isPresent() && !Arrays.equals(body.get(), letter.body())) {
+            after.remove(MessageSize.WHOLE_BODY);
+        }
         return before.builder()
                 .messageId(messageId.orElse(before.getMessageId()))
                 .type(type.orElse(before.getType()))

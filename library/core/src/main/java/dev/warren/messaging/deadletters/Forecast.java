@@ -26,7 +26,8 @@ import org.apiguardian.api.API;
  *
  * @param matching the number of parked dead letters that match the filter
  * @param failing the number that would fail again, by failure reason
- * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back
+ * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back,
+ *     or because they are events that the broker refused
  */
 @API(status = STABLE)
 public record Forecast(long matching, Map<String, Long> failing, long skipped) {
@@ -66,7 +67,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
         var words = new StringBuilder("%s of %s would be handled".formatted(handled(), matching));
         failing.forEach((reason, letters) -> words.append("; %s would fail again: %s".formatted(letters, reason)));
         if (skipped > 0) {
-            words.append("; %s skipped because their handler is non-transactional".formatted(skipped));
+            words.append("; %s skipped because their handler is non-transactional or they were never published".formatted(skipped));
         }
         return words.toString();
     }
@@ -77,6 +78,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
             DeadLetterRows rows,
             DataSource database,
             Trial trial,
+            UnpublishedEvents unpublished,
             Function<DeadLetter, Optional<String>> refusal)
             throws SQLException, InterruptedException {
         var ids = selected.iterator();
@@ -97,7 +99,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
                 Optional<String> refused = refusal.apply(letter);
                 if (refused.isPresent()) {
                     failing.merge(refused.get(), 1L, Long::sum);
-                } else if (trial.skips(letter)) {
+                } else if (unpublished.includes(letter) || trial.skips(letter)) {
                     skipped++;
                 } else {
                     tried.add(letter);

@@ -30,14 +30,22 @@ public final class Flight implements ConfirmListener {
     /** Told once per message: sent means confirmed and not returned. */
     public interface Landing {
         void landed(Message message, boolean sent);
+
+        /** Called instead of {@link #landed} if no queue is bound for the message. */
+        default void returned(Message message) {
+            landed(message, false);
+        }
     }
 
     private record Passenger(Message message, long since, Span span) {}
 
     private final ConcurrentNavigableMap<Long, Passenger> outstanding = new ConcurrentSkipListMap<>();
 
-    /** How often each message id came back: copies of one dead letter share theirs. */
-    private final Map<String, Integer> returned = new ConcurrentHashMap<>();
+    /** The copies of a message for several queues share its id, and only some of them may be returned. */
+    private record Copy(String messageId, String exchange, String routingKey) {}
+
+    /** How often each copy or message id came back. */
+    private final Map<Object, Integer> returned = new ConcurrentHashMap<>();
 
     private final int window;
     private final Semaphore seats;
@@ -73,6 +81,10 @@ public final class Flight implements ConfirmListener {
         returned.merge(messageId, 1, Integer::sum);
     }
 
+    void returned(String messageId, String exchange, String routingKey) {
+        returned.merge(new Copy(messageId, exchange, routingKey), 1, Integer::sum);
+    }
+
     @Override
     public void handleAck(long number, boolean multiple) {
         land(number, multiple, true);
@@ -92,17 +104,35 @@ public final class Flight implements ConfirmListener {
         Passenger passenger = outstanding.remove(number);
         if (passenger != null) {
             boolean cameBack = cameBack(passenger.message());
-            landing.landed(passenger.message(), !cameBack && confirmed);
+            if (cameBack) {
+                landing.returned(passenger.message());
+            } else {
+                landing.landed(passenger.message(), confirmed);
+            }
             seats.release();
             Tracing.end(passenger.span(), cameBack ? "returned" : confirmed ? null : "refused");
         }
     }
 
     private boolean cameBack(Message message) {
-        String id = message.properties().getMessageId();
-        boolean isBack = returned.containsKey(id);
-        returned.computeIfPresent(id, (same, times) -> times == 1 ? null : times - 1);
+        String id = String.valueOf(message.properties().getMessageId());
+        return !returned.isEmpty()
+                && (takeReturn(new Copy(id, message.exchange(), message.routingKey())) || takeReturn(id));
+    }
+
+    private boolean takeReturn(Object key) {
+        boolean isBack = returned.containsKey(key);
+        returned.computeIfPresent(key, (same, times) -> times == 1 ? null : times - 1);
         return isBack;
+    }
+
+    /** Removes a message that the client could not encode. */
+    void withdraw(long number) {
+        Passenger passenger = outstanding.remove(number);
+        if (passenger != null) {
+            seats.release();
+            Tracing.end(passenger.span(), "refused");
+        }
     }
 
     public int size() {

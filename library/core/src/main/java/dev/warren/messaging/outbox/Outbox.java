@@ -1,7 +1,12 @@
 package dev.warren.messaging.outbox;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -13,7 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -41,25 +49,42 @@ public class Outbox {
 
     /**
      * An array is looked up once; what is "in" a query may be looked up again for each row of a table that the planner takes for empty.
-     * Of bodies that no broker takes the first part is read.
+     * A body above the limit is not read, because it is never published. A row whose claim is later than its event has
+     * been claimed or postponed before.
      */
-    private static final String CLAIM =
-            """
-            update /*warren.*/outbox set claimed_at = ?
-            where id = any (array(
-                select id from (
-                    select id, size, sum(size) filter (where size > %1$s) over (order by claimed_at, id) as large
-                    from (select id, claimed_at, least(octet_length(body), %2$s) + octet_length(properties) as size
+    private static final String CLAIM = """
+            with chosen as (
+                select id, is_repeat from (
+                    select id, is_repeat, size, sum(size) filter (where size > %1$s) over (order by claimed_at, id) as large
+                    from (select id, claimed_at, claimed_at > said_at as is_repeat,
+                                 least(octet_length(body), %2$s) + octet_length(properties) as size
                           from /*warren.*/outbox where claimed_at < ? order by claimed_at limit ? for update skip locked) as waiting
-                ) as sized where size <= %1$s or large <= ?))
-            returning id, exchange, routing_key, properties,
-                case when octet_length(body) > %2$s then substring(body, 1, %3$s) else body end as kept,
-                octet_length(body) as size""".formatted(MessageSize.SMALL, MessageSize.LARGEST_BODY, MessageSize.FIRST_PART);
+                ) as sized where size <= %1$s or large <= ?)
+            update /*warren.*/outbox set claimed_at = ? where id = any (array(select id from chosen))
+            returning id, exchange, routing_key, properties, said_at, octet_length(body) as size,
+                case when octet_length(body) > %2$s then ''::bytea else body end as body,
+                id = any (array(select id from chosen where is_repeat)) as is_repeat""".formatted(MessageSize.SMALL, MessageSize.LARGEST_BODY);
 
-    /** Ordered, so that the index leads to the few rows that there are, past all the space that is left by those that were. */
+    /** The jitter varies the message that probes a destination, so that one that is always refused blocks no other. */
+    private static final String POSTPONE = """
+            update /*warren.*/outbox
+            set claimed_at = greatest(?::timestamptz, said_at + interval '1 millisecond') + random() * interval '1 second'
+            where id = any(?)""";
+
+    /**
+     * Ordered, so that the index leads to the few rows that there are, past all the space that is left by those that were.
+     * A postponed row is due although its claim is up to a minute ahead.
+     */
     private static final String BACKLOG = """
             select count(*) as messages, min(said_at) as oldest
-            from (select said_at from /*warren.*/outbox where claimed_at <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+            from (select said_at from /*warren.*/outbox
+                  where claimed_at <= statement_timestamp() + interval '1 minute'
+                  and least(claimed_at, said_at) <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+
+    /** Headers by which {@link #claim} informs the relay. They are never stored or published. */
+    static final String WAITED = "warren-outbox-waited";
+
+    private static final String UNREAD_BODY = "warren-outbox-unread-body";
 
     /** Stores messages; whoever stores them relays them, unless it is gone before their claim runs out. */
     public void insert(Connection transaction, List<Message> messages, Instant now) throws SQLException {
@@ -146,7 +171,44 @@ public class Outbox {
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
-        return Sql.selectBytes(transaction, CLAIM, 0, Outbox::message, now, now.minus(age), limit, large);
+        return Sql.selectBytes(transaction, CLAIM, 0, row -> claimed(row, now), now.minus(age), limit, large, now);
+    }
+
+    /** Sets the claim of each row to its delay from now, rounded up to seconds. */
+    public void postpone(Connection transaction, Map<UUID, Duration> delays, Instant now) throws SQLException {
+        var bySeconds = delays.entrySet().stream()
+                .collect(groupingBy(it -> Math.ceilDiv(it.getValue().toMillis(), 1000), mapping(Map.Entry::getKey, toList())));
+        for (var rows : bySeconds.entrySet()) {
+            Sql.defer(transaction, POSTPONE, now.plusSeconds(rows.getKey()), Sql.ids(rows.getValue()));
+        }
+    }
+
+    /** Deletes a row and returns its whole message. Returns empty if another instance was first. */
+    public Optional<Message> remove(Connection transaction, UUID id) throws SQLException {
+        String remove = "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body";
+        return Sql.selectBytes(transaction, remove, 0, row -> message(row, properties(row)), id).stream().findFirst();
+    }
+
+    /** Returns the age of a claimed message that may have been published before, and empty for any other. */
+    static Optional<Duration> waited(Message message) {
+        return Headers.of(message.properties()).get(WAITED) instanceof Long millis ? Optional.of(Duration.ofMillis(Math.clamp(millis, 0, Integer.MAX_VALUE))) : Optional.empty();
+    }
+
+    /** Returns the size of the stored body, which a claimed message does not hold if it is above the limit. */
+    static long bodySize(Message message) {
+        return message.body().length == 0 && Headers.of(message.properties()).get(UNREAD_BODY) instanceof Long size
+                ? size
+                : message.body().length;
+    }
+
+    /** Returns the properties without the header that {@link #claim} has added. */
+    static BasicProperties storedProperties(Message message) {
+        if (waited(message).isEmpty()) {
+            return message.properties();
+        }
+        var headers = new HashMap<>(Headers.of(message.properties()));
+        headers.remove(WAITED);
+        return message.properties().builder().headers(headers).build();
     }
 
     /** How much waits, counted up to {@code limit}, without what is not due yet. */
@@ -172,15 +234,21 @@ public class Outbox {
         }
     }
 
-    private static Message message(Row row) throws SQLException {
-        var properties = WireProperties.read(row.bytes("properties"));
-        byte[] body = row.bytes("kept");
-        long whole = row.number("size");
-        return new Message(
-                row.id("id"),
-                row.text("exchange"),
-                row.text("routing_key"),
-                whole == body.length ? properties : MessageSize.firstPartOf(whole, properties),
-                body);
+    private static Message claimed(Row row, Instant now) throws SQLException {
+        BasicProperties properties = properties(row);
+        if (row.number("size") > MessageSize.LARGEST_BODY) {
+            properties = Headers.with(properties, UNREAD_BODY, row.number("size"));
+        } else if (row.columns().getBoolean("is_repeat")) {
+            properties = Headers.with(properties, WAITED, Duration.between(row.time("said_at"), now).toMillis());
+        }
+        return message(row, properties);
+    }
+
+    private static BasicProperties properties(Row row) throws SQLException {
+        return WireProperties.read(row.bytes("properties"));
+    }
+
+    private static Message message(Row row, BasicProperties properties) throws SQLException {
+        return new Message(row.id("id"), row.text("exchange"), row.text("routing_key"), properties, row.bytes("body"));
     }
 }

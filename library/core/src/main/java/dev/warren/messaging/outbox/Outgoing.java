@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ public abstract class Outgoing {
     private final AtomicLong small = new AtomicLong();
     private final LinkedBlockingDeque<Message> waiting = new LinkedBlockingDeque<>();
     private final ConcurrentLinkedQueue<UUID> confirmed = new ConcurrentLinkedQueue<>();
+    private final Map<UUID, Duration> postponed = new ConcurrentHashMap<>();
+    private final Map<UUID, String> unpublishable = new ConcurrentHashMap<>();
 
     /** @param capacity messages held in memory, beyond which they wait in the table for the sweep */
     protected Outgoing(int capacity) {
@@ -109,6 +112,34 @@ public abstract class Outgoing {
         } else {
             release(held.remove(message.id()));
         }
+    }
+
+    /** Leaves a message to the outbox, where no instance claims it until the delay and the claim age have passed. */
+    void postpone(Message message, Duration delay) {
+        release(held.replace(message.id(), 0));
+        postponed.put(message.id(), delay);
+    }
+
+    /** Leaves a message to be moved to the dead letters. It is postponed as well, in case that fails. */
+    void park(Message message, String reason) {
+        postpone(message, Refusals.LONGEST_PAUSE);
+        unpublishable.put(message.id(), reason);
+    }
+
+    /** Returns the messages postponed since the last call. The caller updates their rows and calls {@link #forget}. */
+    public Map<UUID, Duration> takePostponed() {
+        return take(postponed);
+    }
+
+    /** Returns the messages that the broker cannot take, with the reason. Call it before {@link #takePostponed}. */
+    public Map<UUID, String> takeUnpublishable() {
+        return take(unpublishable);
+    }
+
+    private static <T> Map<UUID, T> take(Map<UUID, T> all) {
+        var taken = Map.copyOf(all);
+        taken.keySet().forEach(all::remove);
+        return taken;
     }
 
     private void release(@Nullable Integer size) {

@@ -6,12 +6,14 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.tracing.Tracing;
@@ -60,13 +62,16 @@ public final class Relay extends Outgoing implements AutoCloseable {
 
     private final Link link;
     private final Predicate<Message> journalled;
-    private final BiFunction<Message, String, Optional<Message>> parked;
     private final OutboxConfiguration settings;
     private final Tracing tracing;
     private final Thread publisher;
     private final AtomicLong returned = new AtomicLong();
     private final CompletableFuture<String> closing = new CompletableFuture<>();
-    private final Refusals refusals = new Refusals();
+    private final Refusals refusals;
+    private final ProblemLog problems = new ProblemLog(log);
+
+    /** Whether a message has closed the last channel. Only on the relay's thread. */
+    private boolean wasRefused;
 
     /** Messages at the head of those waiting, one of which made the broker close the last channel. Only on the relay's thread. */
     private int doubtful;
@@ -74,24 +79,25 @@ public final class Relay extends Outgoing implements AutoCloseable {
     /** That of the journal and that of all others; none between two connections. */
     private volatile List<Lane> lanes = List.of();
 
-    /**
-     * @param journalled whether the journal gets a message
-     * @param parked the same for the dead letters, with the reason why no broker takes it; empty if it is one already and there is nothing left to
-     *     try
-     */
+    /** @param journalled whether the journal gets a message */
+    public Relay(Link link, Predicate<Message> journalled, OutboxConfiguration settings, Tracing tracing) {
+        super(settings.memory());
+        this.link = link;
+        this.journalled = journalled;
+        this.settings = settings;
+        this.tracing = tracing;
+        this.refusals = new Refusals(this, settings.claimAge(), System::nanoTime);
+        this.publisher = Waits.thread("relay", this::run);
+    }
+
+    /** The sweep moves a message that the broker cannot take to the dead letters, so {@code parked} is not called. */
     public Relay(
             Link link,
             Predicate<Message> journalled,
             BiFunction<Message, String, Optional<Message>> parked,
             OutboxConfiguration settings,
             Tracing tracing) {
-        super(settings.memory());
-        this.link = link;
-        this.journalled = journalled;
-        this.parked = parked;
-        this.settings = settings;
-        this.tracing = tracing;
-        this.publisher = Waits.thread("relay", this::run);
+        this(link, journalled, settings, tracing);
     }
 
     public void start() {
@@ -106,6 +112,11 @@ public final class Relay extends Outgoing implements AutoCloseable {
     /** Whether the broker has stopped taking messages by an alarm of its own. */
     public boolean isBlocked() {
         return link.isBlocked();
+    }
+
+    /** Describes up to ten destinations for which the broker currently refuses this instance's messages. */
+    public List<String> refusals() {
+        return refusals.current();
     }
 
     public void measure(MeterRegistry meters) {
@@ -137,15 +148,15 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 }
                 publishOn(connection);
                 backoff.reset();
-            } catch (TimeoutException e) {
-                log.warn(
-                        "The outbox relay reconnects to the broker and will publish unconfirmed messages again: {}",
-                        e.getMessage());
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (IOException | TimeoutException | RuntimeException | Error e) {
                 // Whatever it was, this is the only thread that publishes.
-                log.warn(
-                        "The outbox relay opens a new channel and will publish unconfirmed messages again: {}",
-                        e.toString());
+                if (wasRefused) {
+                    // The refusal is reported once its message is known, and the other messages need no pause.
+                    wasRefused = false;
+                    continue;
+                }
+                problems.occurred(
+                        "relay", "The outbox relay was interrupted and will publish unconfirmed messages again: " + e);
                 if (System.nanoTime() - since > STEADY.toNanos()) {
                     backoff.reset();
                 }
@@ -164,16 +175,16 @@ public final class Relay extends Outgoing implements AutoCloseable {
             opened.add(open(connection, careful ? 1 : settings.window()));
             opened.add(open(connection, careful ? 1 : settings.window()));
             lanes = List.copyOf(opened);
+            long openedAt = System.nanoTime();
             while (careful ? doubtful > 0 : !closing.isDone() || hasWaiting()) {
                 publishNext();
-            }
-            // After the last doubtful message others wait, for which it may have stayed here.
-            Connections.flush(connection);
-            for (Lane lane : opened) {
-                while (!lane.flight().isEmptyWithin(TICK)) {
-                    check();
+                // An open channel proves little: it has to outlast the wait for a confirm.
+                if (System.nanoTime() - openedAt > settings.confirmTimeout().plus(STEADY).toNanos() && !link.isBlocked()) {
+                    problems.ended("relay", "The outbox relay is publishing again");
                 }
             }
+            // After the last doubtful message others wait, for which it may have stayed here.
+            awaitConfirms(connection);
             if (!careful) {
                 link.close();
             }
@@ -189,19 +200,24 @@ public final class Relay extends Outgoing implements AutoCloseable {
         }
     }
 
+    private void awaitConfirms(Connection connection) throws IOException, InterruptedException, TimeoutException {
+        Connections.gather(connection, false);
+        Connections.flush(connection);
+        for (Lane lane : lanes) {
+            while (!lane.flight().isEmptyWithin(TICK)) {
+                check();
+            }
+        }
+    }
+
     private Lane open(Connection connection, int window) throws IOException {
         Channel channel = Link.channel(connection);
-        var flight = new Flight(window, this::landed);
+        var flight = new Flight(window, refusals);
         channel.confirmSelect();
         channel.addConfirmListener(flight);
         channel.addReturnListener(back -> {
             returned.incrementAndGet();
-            log.warn(
-                    "No queue is bound to exchange {} for routing key {}."
-                            + " The message stays in the outbox until a queue is bound",
-                    back.getExchange(),
-                    back.getRoutingKey());
-            flight.returned(back.getProperties().getMessageId());
+            flight.returned(String.valueOf(back.getProperties().getMessageId()), back.getExchange(), back.getRoutingKey());
         });
         return new Lane(channel, flight);
     }
@@ -213,11 +229,11 @@ public final class Relay extends Outgoing implements AutoCloseable {
             return;
         }
         check();
+        refusals.expire();
         Message message = next(TICK.toMillis());
         if (message == null) {
             doubtful = 0;
-        } else if (refusals.concern(message)) {
-            landed(message, false);
+        } else if (!admit(message)) {
             doubtful = Math.max(0, doubtful - 1);
             Connections.flush(lanes.getFirst().channel().getConnection());
         } else {
@@ -232,6 +248,15 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 takeBack(List.of(message));
             }
         }
+    }
+
+    private boolean admit(Message message) {
+        long size = Outbox.bodySize(message);
+        if (size > MessageSize.LARGEST_BODY) {
+            park(message, "its body has %s bytes, but the limit is %s bytes".formatted(size, MessageSize.LARGEST_BODY));
+            return false;
+        }
+        return refusals.admit(message);
     }
 
     private void awaitUnblocked() throws IOException, InterruptedException {
@@ -255,7 +280,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
         }
     }
 
-    private void publish(Lane lane, Message message) throws IOException {
+    private void publish(Lane lane, Message message) throws IOException, InterruptedException, TimeoutException {
         long number = lane.channel().getNextPublishSeqNo();
         Span span = tracing.publishing(message);
         lane.flight().add(number, message, span);
@@ -264,12 +289,13 @@ public final class Relay extends Outgoing implements AutoCloseable {
         // The last of many sends them all.
         Connections.gather(lane.channel().getConnection(), hasWaiting());
         try {
-            lane.channel().basicPublish(sent.exchange(), sent.routingKey(), true, sent.properties(), sent.body());
+            lane.channel().basicPublish(sent.exchange(), sent.routingKey(), true, Outbox.storedProperties(sent), sent.body());
         } catch (IllegalArgumentException e) {
-            // The client has counted a number that the broker never saw: the channel cannot go on, the message not
-            // either.
-            lane.flight().handleNack(number, false);
-            giveUp(message, String.valueOf(e.getMessage()), 0);
+            // The client has counted a number that the broker never saw, so later confirms would not match.
+            lane.flight().withdraw(number);
+            park(message, String.valueOf(e.getMessage()));
+            wasRefused = true;
+            awaitConfirms(lane.channel().getConnection());
             throw new IOException(e);
         } finally {
             Connections.gather(lane.channel().getConnection(), false);
@@ -290,34 +316,26 @@ public final class Relay extends Outgoing implements AutoCloseable {
             ShutdownSignalException reason = lane.channel().getCloseReason();
             int refusal = BrokerTrouble.refusal(reason);
             if (refusal != 0 && unconfirmed.size() == 1) {
-                Message culprit = unconfirmed.getFirst();
-                landed(culprit, false);
-                giveUp(culprit, BrokerTrouble.inWords(reason), refusal);
+                // Its size, a header, its expiration or its user id: no later attempt would succeed.
+                if (refusal == AMQP.PRECONDITION_FAILED || refusal == AMQP.CONTENT_TOO_LARGE) {
+                    park(unconfirmed.getFirst(), BrokerTrouble.inWords(reason));
+                } else {
+                    refusals.closedChannel(unconfirmed.getFirst(), refusal, BrokerTrouble.inWords(reason));
+                }
             } else {
                 takeBack(unconfirmed);
                 back += unconfirmed.size();
             }
             refused |= refusal != 0;
+            wasRefused |= refusal != 0 && !unconfirmed.isEmpty();
         }
         doubtful = refused ? doubtful + back : 0;
     }
 
-    /**
-     * Sends it to the dead letters if that is its own fault, by its size, its expiration or its user, none of which gets better, and it is not
-     * refused there, too. Otherwise it stays in the outbox.
-     *
-     * @param refusal the broker's code; 0 if the message cannot even be encoded
-     */
-    private void giveUp(Message message, String reason, int refusal) {
-        boolean isItsFault = refusal == 0 || refusal == AMQP.PRECONDITION_FAILED;
-        var instead = isItsFault ? parked.apply(message, reason) : Optional.<Message>empty();
-        if (instead.isPresent()) {
-            log.error("Message {} can never be published and is parked as a dead letter: {}", message.id(), reason);
-            offer(List.of(instead.get()));
-        } else {
-            log.error("Message {} was rejected on publishing and stays in the outbox: {}", message.id(), reason);
-            refusals.add(message, refusal);
-        }
+    @Override
+    void park(Message message, String reason) {
+        super.park(message, reason);
+        refusals.leave(message);
     }
 
     /** Publishes what waits and awaits its confirms, for at most a second, and closes the connection. */

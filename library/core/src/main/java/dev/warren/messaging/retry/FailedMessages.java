@@ -48,7 +48,7 @@ public final class FailedMessages {
     public static final String STACK_TRACE = "warren-stack-trace";
 
     /** How often the message was put back without an attempt since it last failed. */
-    private static final String POSTPONED = "warren-postponed";
+    public static final String POSTPONED = "warren-postponed";
 
     private static final int QUICK_POSTPONEMENTS = 10;
 
@@ -60,7 +60,7 @@ public final class FailedMessages {
     public static final String LAST_FAILED_AT = "warren-last-failed-at";
 
     /** On a message of ours that could not be published as it was. */
-    private static final String UNPUBLISHABLE = "warren-unpublishable";
+    public static final String UNPUBLISHABLE = "warren-unpublishable";
 
     /** On a message that was sent back from the dead letters: it has climbed the ladder already. */
     public static final String REDRIVEN = "warren-redriven";
@@ -224,7 +224,7 @@ public final class FailedMessages {
                 .expiration(null)
                 .userId(null)
                 .build();
-        return new Message(id, participant.ownExchange(), queue, MessageSize.fitting(copy), delivery.body());
+        return new Message(id, participant.ownExchange(), queue, copy, delivery.body());
     }
 
     /**

@@ -3,12 +3,14 @@ package dev.warren.messaging.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.events.Message;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,9 +51,31 @@ class OutboxIT {
                     NOW.minus(AGE).minusSeconds(1));
             assertThat(sizes(outbox.claim(service, NOW, AGE, 1000, 1_100_000)))
                     .containsExactly(10, 10, 500_000, 500_000);
-            // Of what no broker takes no more is read than is kept of it.
+            // A body above the limit is not read.
             assertThat(sizes(outbox.claim(service, NOW, AGE, 1000, Long.MAX_VALUE)))
-                    .containsExactly(MessageSize.FIRST_PART, 500_000);
+                    .containsExactly(0, 500_000);
+        }
+    }
+
+    @Test
+    void a_postponed_row_stays_in_the_backlog_and_is_claimed_later_with_its_age() throws Exception {
+        var outbox = new Outbox();
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant published = now.minusSeconds(20);
+        Message refused = message(0);
+        try (var tables = new RuntimeTables();
+                var service = tables.database.getConnection()) {
+            outbox.insert(service, List.of(refused), published);
+            outbox.insertUntil(service, message(0), now.plusSeconds(3600), AGE);
+            assertThat(outbox.claim(service, now, AGE, 10, 0)).map(Outbox::waited).containsExactly(Optional.empty());
+
+            outbox.postpone(service, Map.of(refused.id(), Duration.ofSeconds(40)), now);
+
+            assertThat(outbox.backlog(service, 10)).isEqualTo(new Outbox.Backlog(1, published));
+            assertThat(outbox.claim(service, now.plusSeconds(45), AGE, 10, 0)).isEmpty();
+            assertThat(outbox.claim(service, now.plusSeconds(47), AGE, 10, 0))
+                    .map(Outbox::waited)
+                    .containsExactly(Optional.of(Duration.ofSeconds(67)));
         }
     }
 

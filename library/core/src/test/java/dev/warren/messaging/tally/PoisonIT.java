@@ -8,14 +8,10 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.outbox.Outbox;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -214,41 +210,18 @@ class PoisonIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {120_000, 128_000, 130_900})
-    void headers_that_leave_no_room_for_ours_are_cut_in_the_dead_letter_which_says_so(int length) {
+    @ValueSource(ints = {120_000, 128_000})
+    void large_headers_are_kept_whole_in_the_dead_letter(int length) {
         var properties = new BasicProperties.Builder()
                 .messageId("large headers")
-                .headers(Map.of("note", "n".repeat(length), "other", "whole"))
+                .headers(Map.of("note", "n".repeat(length)))
                 .build();
         world.wire.publish("asker.events", TallyWorld.ASKED, properties, new byte[0]);
         GetResponse parked = awaitParked();
         assertThat(parked.getProps().getMessageId()).isEqualTo("large headers");
         assertThat(header(parked, "warren-reason")).contains("cloudEvents:specversion");
-        assertThat(header(parked, "other")).isEqualTo("whole");
-        assertThat(header(parked, MessageSize.CUT_HEADERS)).isEqualTo(length == 120_000 ? "null" : "note");
+        assertThat(header(parked, "note")).hasSize(length);
         await().untilAsserted(() -> assertThat(world.books.outbox()).isZero());
-    }
-
-    @Test
-    void a_row_that_no_broker_takes_leaves_the_outbox_as_a_dead_letter_and_holds_up_nobody() throws SQLException {
-        Message said = world.asked(tally, 5);
-        var properties = said.properties()
-                .builder()
-                .headers(Map.of("note", "n".repeat(140_000)))
-                .build();
-        var stuck = new Message(said.id(), "tally.events", TallyWorld.COUNTED, properties, said.body());
-        try (var connection = service.database.getConnection()) {
-            connection.setAutoCommit(true);
-            new Outbox().insert(connection, List.of(stuck), Instant.EPOCH);
-        }
-        world.ask(tally, 1);
-        GetResponse parked = awaitParked();
-        assertThat(parked.getBody()).isEqualTo(said.body());
-        assertThat(header(parked, "warren-reason"))
-                .contains("cannot be published to the broker")
-                .contains("frame size");
-        assertThat(header(parked, "warren-routing-key")).isEqualTo(TallyWorld.COUNTED);
-        world.awaitAccountsInOrder();
     }
 
     private static GetResponse awaitParked() {
