@@ -76,6 +76,49 @@ class ExistingBrokerIT {
     }
 
     @Test
+    void binary_ids_in_a_header_are_told_apart() throws Exception {
+        for (int id : List.of(0x80, 0x81, 0x81, 0x82)) {
+            var properties = id(null).headers(Map.of("key", new byte[] {7, (byte) id}));
+            send("", "legacy.paid", properties, "{'name':'%x'}".formatted(id));
+        }
+
+        workshop.start(storing().consumes(Paid.class, from -> from.queue("legacy.paid").idFromHeader("key")));
+
+        awaitDone("80", "81", "82");
+    }
+
+    /** The Java client cannot send invalid UTF-8 in a property, so these are the ids as it would decode them. */
+    @Test
+    void messages_whose_ids_lost_bytes_become_separate_dead_letters_that_can_be_redriven() throws Exception {
+        send("", "legacy.paid", id("id-\uFFFD"), "{'name':'same'}");
+        send("", "legacy.paid", id("id-\uFFFD"), "{'name':'same'}");
+
+        Warren warren = workshop.start(storing().consumes(Paid.class, from -> from.queue("legacy.paid")));
+
+        for (DeadLetter letter : workshop.awaitDeadLetters(2)) {
+            assertThat(letter.reason()).contains("valid UTF-8");
+            warren.deadLetters().redrive(letter.id(), false, "operator");
+        }
+        awaitDone("same", "same");
+    }
+
+    @Test
+    void cloud_events_whose_ids_are_not_text_become_dead_letters() throws Exception {
+        workshop.start(storing());
+
+        for (int id : List.of(0x80, 0x81)) {
+            Map<String, Object> headers = Map.of(
+                    "cloudEvents:specversion", "1.0",
+                    "cloudEvents:source", "/till",
+                    "cloudEvents:type", "com.acme.Paid",
+                    "cloudEvents:id", new byte[] {(byte) id});
+            send("", "workshop.events", id(null).contentType("application/json").headers(headers), "{'name':'a'}");
+        }
+
+        assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("not valid UTF-8"));
+    }
+
+    @Test
     void an_existing_queue_is_consumed_once_per_id_by_every_handler() throws Exception {
         for (String name : List.of("a", "a", "b")) {
             send("", "legacy.paid", id("id-" + name), "{'name':'%s','unknown':1}".formatted(name));

@@ -18,7 +18,6 @@ import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
 import io.opentelemetry.api.trace.SpanContext;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.HashMap;
@@ -35,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = INTERNAL)
 public final class EventMessages<E> {
+
+    /** The header for what is left of a {@code message_id} that was not valid UTF-8. */
+    static final String UNREADABLE_ID = "warren-unreadable-message-id";
 
     private static final String PREFIX = ReceivedEvents.PREFIX;
     private static final int PERSISTENT = 2;
@@ -193,7 +195,7 @@ public final class EventMessages<E> {
      * letters go by those. What is no event stays as it is, for {@link #read} to say why.
      */
     public Delivery identified(Delivery delivered) {
-        Delivery delivery = plain.identified(delivered);
+        Delivery delivery = plain.identified(withoutUnreadableId(delivered));
         var properties = delivery.properties();
         if (PlainMessages.isIdentified(properties)
                 || (properties.getMessageId() != null && contract.aliases().isEmpty())) {
@@ -215,13 +217,28 @@ public final class EventMessages<E> {
         }
     }
 
+    /** Different ids may have been decoded to the same text, under which their dead letters would become one. */
+    private static Delivery withoutUnreadableId(Delivery delivery) {
+        String id = delivery.properties().getMessageId();
+        if (!ForeignIds.hasLostBytes(id)) {
+            return delivery;
+        }
+        var properties = Headers.with(delivery.properties(), UNREADABLE_ID, id).builder();
+        return new Delivery(
+                delivery.channel(), delivery.envelope(), properties.messageId(null).build(), delivery.body());
+    }
+
     /** Source and id together identify a CloudEvent; a source holds no space. */
     private CloudEvent unaliased(CloudEvent event) {
         String type = contract.aliases().get(event.getType());
         if (type == null) {
             return event;
         }
-        var id = UUID.nameUUIDFromBytes((event.getSource() + " " + event.getId()).getBytes(StandardCharsets.UTF_8));
+        UUID id = ForeignIds.of(event.getSource().toString(), event.getId());
+        if (id == null || ForeignIds.hasLostBytes(event.getSource() + event.getId())) {
+            throw new UnreadableMessageException("the id \"%s\" or the source %s of the CloudEvent is blank or not valid UTF-8, so duplicates cannot be detected. Have the publisher send text"
+                    .formatted(event.getId(), event.getSource()));
+        }
         String sequence = String.valueOf(event.getExtension("sequence"));
         return CloudEventBuilder.v1(event)
                 .withType(type)

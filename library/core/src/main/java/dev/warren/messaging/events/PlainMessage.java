@@ -69,29 +69,37 @@ final class PlainMessage {
         return ("." + routingKey).matches(regex);
     }
 
-    /** @throws UnreadableMessageException if the id is missing */
-    String id(Routes.Id source) {
+    /**
+     * Includes the type, because a business key such as an order number recurs in the events of other types.
+     *
+     * @throws UnreadableMessageException if the id is missing
+     */
+    UUID id(String type, Routes.Id source) {
         return switch (source) {
             case Routes.Id.MessageId() ->
                 required(
+                        type,
                         properties.getMessageId() == null && isEnvelope()
                                 ? tree().path("messageId").textValue()
                                 : properties.getMessageId(),
-                        "message_id property");
-            case Routes.Id.Header(String name) -> required(Headers.text(properties, name), "header " + name);
+                        Headers.of(properties).containsKey(EventMessages.UNREADABLE_ID)
+                                ? "message_id property in valid UTF-8"
+                                : "message_id property");
+            case Routes.Id.Header(String name) -> required(type, Headers.of(properties).get(name), "header " + name);
             case Routes.Id.Field(String pointer) -> {
                 JsonNode value = (isEnvelope() ? tree().path("message") : tree()).at(pointer);
-                yield required(value.isTextual() || value.isNumber() ? value.asText() : null, "field " + pointer);
+                yield required(type, value.isTextual() || value.isNumber() ? value.asText() : null, "field " + pointer);
             }
-            case Routes.Id.None() -> UUID.randomUUID().toString();
+            case Routes.Id.None() -> UUID.randomUUID();
         };
     }
 
-    private static String required(@Nullable String id, String place) {
-        if (id == null || id.isEmpty()) {
+    private static UUID required(String type, @Nullable Object value, String place) {
+        UUID id = ForeignIds.of(type, value);
+        if (id == null) {
             throw new UnreadableMessageException(("the message has no %s, so duplicates cannot be detected. Have the"
-                            + " publisher set it, or declare the event with consumes(…) and idFromHeader, idFromField"
-                            + " or atLeastOnce")
+                            + " publisher set it to a text or a number, or declare the event with consumes(…) and"
+                            + " idFromHeader, idFromField or atLeastOnce")
                     .formatted(place));
         }
         return id;

@@ -6,12 +6,10 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -76,14 +74,11 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
             Optional.ofNullable(properties.getMessageId())
                     .ifPresent(it -> headers.put("warren-original-message-id", it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put("warren-original-type", it));
-            // With the type, because a business key such as an order number recurs in the events of other types.
-            String id = match.type() + " " + message.id(match.id());
             return properties
                     .builder()
                     .headers(headers)
                     .type(match.type())
-                    .messageId(UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))
-                            .toString())
+                    .messageId(message.id(match.type(), match.id()).toString())
                     .build();
         });
     }
