@@ -11,10 +11,12 @@ import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.ordering.HeldEventSweep;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
@@ -196,6 +198,10 @@ public final class Handlers implements QueueConsumer {
     public void start() {
         sources.start();
         queues.start();
+        if (application.handlers().stream().anyMatch(HandlerDefinition::ordered)) {
+            var sweep = new HeldEventSweep(service, environment.database(), environment.relay());
+            Waits.thread("held-events", () -> sweep.run(environment.machine(), stopping)).start();
+        }
     }
 
     @Override

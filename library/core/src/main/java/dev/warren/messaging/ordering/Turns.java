@@ -2,8 +2,10 @@ package dev.warren.messaging.ordering;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -40,7 +43,10 @@ public record Turns(Participant participant, @Nullable String handler) {
     }
 
     /** For so long every inbox remembers. */
-    private static final Duration REMEMBERED = Duration.ofDays(8);
+    static final Duration REMEMBERED = Duration.ofDays(8);
+
+    /** When the predecessor of an event left the table, in epoch milliseconds. It was not missing then, whatever its age. */
+    private static final String PREDECESSOR_SEEN = "warren-predecessor-seen";
 
     /** Whoever finishes an event and whoever begins to wait for it take turns: neither would see the other. Few locks, in one order. */
     private static final String LOCK = """
@@ -71,8 +77,10 @@ public record Turns(Participant participant, @Nullable String handler) {
                 from line join /*warren.*/held_events as behind on behind.waits_for = line.message_id
                 where place < 100 and bytes + octet_length(body) < 32768),
             released as (
-                delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, properties, body)
-            select properties, body from released order by place""";
+                delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, line.message_id, properties, body)
+            select place, message_id, properties, body, now() from released order by place""";
+
+    private record Released(String id, Instant at, Message message) {}
 
     private enum Standing {
         DONE,
@@ -116,18 +124,20 @@ public record Turns(Participant participant, @Nullable String handler) {
      * @return false if it is the event's turn
      */
     public boolean hold(Connection transaction, UUID id, Delivery delivery, Instant now) throws SQLException {
-        Map<String, Instant> since = orderedTypes(transaction);
-        var before = Predecessors.last(delivery.properties(), since.keySet())
-                .filter(it -> since.containsKey(delivery.properties().getType()))
-                .orElse(null);
+        Map<String, Instant> since = orderedTypes(types(transaction));
+        var before = predecessor(delivery.properties(), since).orElse(null);
+        if (before == null) {
+            return false;
+        }
+        boolean mayArrive = mayStillArrive(before, delivery.properties(), since, now);
         // The first check takes no lock: the transaction would keep it for as long as the handler runs.
-        if (before == null || !isToCome(before, standing(transaction, before), since, now)) {
+        if (!isToCome(standing(transaction, before), mayArrive)) {
             return false;
         }
         UUID awaited = recipient().inboxId(before.id());
         var unlocked = transaction.setSavepoint();
         lock(transaction, List.of(awaited));
-        if (!isToCome(before, standing(transaction, before), since, now)) {
+        if (!isToCome(standing(transaction, before), mayArrive)) {
             transaction.rollback(unlocked);
             return false;
         }
@@ -140,6 +150,14 @@ public record Turns(Participant participant, @Nullable String handler) {
                 WireProperties.write(recipient().address(delivery.properties())),
                 delivery.body());
         return true;
+    }
+
+    static Optional<Predecessor> predecessor(BasicProperties properties, Map<String, Instant> since) {
+        return Predecessors.last(properties, since.keySet()).filter(it -> since.containsKey(properties.getType()));
+    }
+
+    boolean isStuck(Connection transaction, Predecessor event) throws SQLException {
+        return standing(transaction, event) == Standing.STUCK;
     }
 
     private Standing standing(Connection transaction, Predecessor event) throws SQLException {
@@ -164,9 +182,9 @@ public record Turns(Participant participant, @Nullable String handler) {
         return handler == null ? type : handler + " " + type;
     }
 
-    private Map<String, Instant> orderedTypes(Connection transaction) throws SQLException {
+    Map<String, Instant> orderedTypes(Map<String, Instant> ofAllHandlers) {
         var own = new HashMap<String, Instant>();
-        types(transaction).forEach((row, since) -> {
+        ofAllHandlers.forEach((row, since) -> {
             String type = row.substring(row.indexOf(' ') + 1);
             if (row.equals(orderedType(type))) {
                 own.put(type, since);
@@ -175,15 +193,22 @@ public record Turns(Participant participant, @Nullable String handler) {
         return own;
     }
 
-    private static boolean isToCome(Predecessor event, Standing standing, Map<String, Instant> since, Instant now) {
+    private static boolean isToCome(Standing standing, boolean mayArrive) {
         return switch (standing) {
             case DONE -> false;
             case STUCK -> true;
-            // Unless the queue was not there for it, or the inbox may have forgotten it.
-            case UNSEEN ->
-                !event.publishedAt().isBefore(since.getOrDefault(event.type(), now))
-                        && event.publishedAt().isAfter(now.minus(REMEMBERED));
+            case UNSEEN -> mayArrive;
         };
+    }
+
+    /** False if the queue was not there for the event, or the inbox may have forgotten it. */
+    static boolean mayStillArrive(
+            Predecessor event, BasicProperties successor, Map<String, Instant> since, Instant now) {
+        Instant oldest = now.minus(REMEMBERED);
+        return Headers.of(successor).get(PREDECESSOR_SEEN) instanceof Long seen
+                ? Instant.ofEpochMilli(seen).isAfter(oldest)
+                : !event.publishedAt().isBefore(since.getOrDefault(event.type(), now))
+                        && event.publishedAt().isAfter(oldest);
     }
 
     /** Takes those that wait for these message ids, for the outbox. Call it last: it locks until the commit. */
@@ -194,26 +219,53 @@ public record Turns(Participant participant, @Nullable String handler) {
                 .filter(Predecessors::isId)
                 .map(id -> recipient().inboxId(UUID.fromString(id)))
                 .toList();
-        lock(transaction, awaited);
-        return successors(transaction, awaited);
+        return releaseBehind(transaction, awaited);
     }
 
     private static void lock(Connection transaction, Collection<?> ids) throws SQLException {
         Sql.select(transaction, LOCK, row -> true, Sql.array("text", ids, Object::toString));
     }
 
-    private List<Message> successors(Connection transaction, Collection<?> done) throws SQLException {
-        return Sql.selectBytes(
+    List<Message> releaseBehind(Connection transaction, Collection<?> inboxIds) throws SQLException {
+        lock(transaction, inboxIds);
+        List<Released> released = Sql.selectBytes(
                 transaction,
                 RELEASE,
                 0,
                 row -> {
                     var properties = WireProperties.read(row.bytes("properties"));
                     String queue = recipient().queue(properties.getType());
-                    return new Message(
-                            UUID.randomUUID(), participant.ownExchange(), queue, properties, row.bytes("body"));
+                    Instant now = row.time("now");
+                    var sent = row.number("place") == 1 ? properties : withPredecessorSeen(properties, now);
+                    var message = new Message(UUID.randomUUID(), participant.ownExchange(), queue, sent, row.bytes("body"));
+                    return new Released(row.text("message_id"), now, message);
                 },
-                Sql.array("text", done, Object::toString));
+                Sql.array("text", inboxIds, Object::toString));
+        if (!released.isEmpty()) {
+            restartWaitsBehind(transaction, released);
+        }
+        return released.stream().map(Released::message).toList();
+    }
+
+    /** Otherwise the rest of an old line would take the released events for missing ones, and overtake them. */
+    private static void restartWaitsBehind(Connection transaction, List<Released> released) throws SQLException {
+        Instant now = released.getFirst().at();
+        var next = Sql.select(
+                transaction,
+                "select message_id, properties from /*warren.*/held_events where waits_for = any(?)",
+                row -> Map.entry(row.text("message_id"), WireProperties.read(row.bytes("properties"))),
+                Sql.array("text", released, Released::id));
+        for (var event : next) {
+            Sql.update(
+                    transaction,
+                    "update /*warren.*/held_events set properties = ? where message_id = ?",
+                    WireProperties.write(withPredecessorSeen(event.getValue(), now)),
+                    event.getKey());
+        }
+    }
+
+    private static BasicProperties withPredecessorSeen(BasicProperties properties, Instant now) {
+        return Headers.with(properties, PREDECESSOR_SEEN, now.toEpochMilli());
     }
 
     /** The types that are handled in order, and since when. */

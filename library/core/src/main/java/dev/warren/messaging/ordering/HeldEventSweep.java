@@ -1,0 +1,123 @@
+package dev.warren.messaging.ordering;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.log.ProblemLog;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.time.Machine;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.apiguardian.api.API;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Releases the held events that have nothing left to wait for, usually because a missing event has become too old. No
+ * delivery would do that. Several instances may run it at once.
+ */
+@API(status = INTERNAL)
+public final class HeldEventSweep {
+    private static final Logger log = LoggerFactory.getLogger(HeldEventSweep.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final int PAGE = 200;
+
+    private static final String FIRST_IN_LINE = """
+            select message_id, waits_for, properties,
+                exists (select from /*warren.*/inbox where message_id = held.waits_for::uuid) as is_handled
+            from /*warren.*/held_events as held
+            where message_id > ? and not exists (select from /*warren.*/held_events where message_id = held.waits_for)
+            order by message_id limit\s""" + PAGE;
+
+    private record Held(String id, String waitsFor, BasicProperties properties, boolean isPredecessorHandled) {}
+
+    private final Participant service;
+    private final DataSource database;
+    private final Consumer<List<Message>> relay;
+    private final ProblemLog problems = new ProblemLog(log);
+
+    public HeldEventSweep(Participant service, DataSource database, Consumer<List<Message>> relay) {
+        this.service = service;
+        this.database = database;
+        this.relay = relay;
+    }
+
+    public void run(Machine machine, CountDownLatch stopping) throws InterruptedException {
+        do {
+            try {
+                runOnce(machine.now());
+                problems.ended("sweep", "Held events are checked again");
+            } catch (SQLException | RuntimeException e) {
+                problems.occurred("sweep", "Held events cannot be checked, which is retried: " + Failures.reason(e));
+            }
+        } while (!machine.happens(stopping, INTERVAL));
+    }
+
+    public void runOnce(Instant now) throws SQLException {
+        String after = "";
+        List<Held> page;
+        do {
+            page = Sql.select(
+                    database,
+                    FIRST_IN_LINE,
+                    row -> new Held(
+                            row.text("message_id"),
+                            row.text("waits_for"),
+                            WireProperties.read(row.bytes("properties")),
+                            row.flag("is_handled")),
+                    after);
+            if (!page.isEmpty()) {
+                release(page, now);
+                after = page.getLast().id();
+            }
+        } while (page.size() == PAGE);
+    }
+
+    private void release(List<Held> page, Instant now) throws SQLException {
+        var types = Sql.transact(database, Turns::types);
+        var missing = new ArrayList<UUID>();
+        for (Held held : page) {
+            var turns = new Turns(service, Recipient.of(service, held.properties()).name());
+            var since = turns.orderedTypes(types);
+            var awaited = Turns.predecessor(held.properties(), since);
+            boolean isExpired = awaited.filter(it -> !Turns.mayStillArrive(it, held.properties(), since, now))
+                    .isPresent();
+            if (awaited.isPresent() && !isExpired && !held.isPredecessorHandled()) {
+                continue;
+            }
+            List<Message> released = Sql.transact(database, transaction -> {
+                if (awaited.isPresent() && turns.isStuck(transaction, awaited.get())) {
+                    return List.<Message>of();
+                }
+                var successors = turns.releaseBehind(transaction, List.of(held.waitsFor()));
+                new Outbox().insert(transaction, successors, now);
+                return successors;
+            });
+            if (!released.isEmpty()) {
+                relay.accept(released);
+                if (isExpired && !held.isPredecessorHandled()) {
+                    missing.add(awaited.orElseThrow().id());
+                }
+            }
+        }
+        if (!missing.isEmpty()) {
+            log.warn(
+                    "These ordered events did not arrive within {} days, so the events behind them continue: {}",
+                    Turns.REMEMBERED.toDays(),
+                    missing);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package dev.warren;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Workshop.Step;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.events.Subjects;
+import dev.warren.messaging.ordering.HeldEventSweep;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** When events stop waiting although no further event arrives. {@link OrderedIT} covers redrives, discards and skips. */
+@Tag("slow")
+class HeldEventsIT {
+    private static final Duration LONGEST_WAIT = Duration.ofDays(8);
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    private final AtomicBoolean isFirstFailing = new AtomicBoolean();
+
+    HeldEventsIT() throws SQLException {}
+
+    private WarrenBuilder service() {
+        return workshop.service()
+                .retries(Step.class, Retries.NONE)
+                .handler("assembly", Step.class, it -> it.transactional((step, transaction) -> {
+                    if (step.number() == 1 && isFirstFailing.get()) {
+                        throw new IllegalStateException("the first step fails");
+                    }
+                    Workshop.store(transaction, "step " + step.number());
+                }));
+    }
+
+    private void start() throws Exception {
+        workshop.start(service());
+        workshop.execute("update ordered_types set since = since - interval '1 year'");
+    }
+
+    private void lose(Instant publishedAt) throws SQLException {
+        var id = new UUID(publishedAt.toEpochMilli() << 16 | 0x7123, -7);
+        workshop.execute("insert into ordered_subjects values ('%s', 'workshop.step.v1=%s', now())"
+                .formatted(Subjects.id("chair"), id));
+    }
+
+    private void publishAndAwaitHeld(int from, int to) throws SQLException {
+        workshop.publish(IntStream.rangeClosed(from, to).mapToObj(i -> new Step("chair", i)).toArray());
+        await().until(() -> held() == to - from + 1);
+    }
+
+    private int held() throws SQLException {
+        return workshop.texts("select message_id from held_events").size();
+    }
+
+    /** Returns the number of events that a sweep releases at that time. The outbox sweep sends them. */
+    private int sweep(Instant now) throws SQLException {
+        var released = new ArrayList<Object>();
+        new HeldEventSweep(service().participant(), workshop.database, released::addAll).runOnce(now);
+        return released.size();
+    }
+
+    private static List<String> steps(int from, int to) {
+        return IntStream.rangeClosed(from, to).mapToObj(i -> "step " + i).toList();
+    }
+
+    @Test
+    void events_continue_when_a_missing_one_is_eight_days_old() throws Exception {
+        start();
+        lose(Instant.now().minus(LONGEST_WAIT).plusSeconds(8));
+
+        publishAndAwaitHeld(1, 3);
+
+        await().until(() -> workshop.done().equals(steps(1, 3)));
+    }
+
+    @Test
+    void a_long_old_line_still_waits_for_its_own_released_events() throws Exception {
+        start();
+        lose(Instant.now().minus(Duration.ofDays(7)));
+        publishAndAwaitHeld(1, 105);
+        assertThat(sweep(Instant.now())).isZero();
+
+        // By then every event of the line is more than eight days old, but not its release.
+        Instant later = Instant.now().plus(LONGEST_WAIT);
+        int released = sweep(later);
+
+        assertThat(released).isBetween(1, 100);
+        assertThat(sweep(later)).isZero();
+        assertThat(held()).isEqualTo(105 - released);
+    }
+
+    @Test
+    void events_wait_for_a_dead_letter_of_any_age() throws Exception {
+        start();
+        isFirstFailing.set(true);
+        workshop.publish(new Step("chair", 1));
+        workshop.awaitDeadLetters(1);
+        publishAndAwaitHeld(2, 2);
+
+        assertThat(sweep(Instant.now().plus(Duration.ofDays(365)))).isZero();
+    }
+
+    @Test
+    void events_continue_if_a_skip_was_cut_short_after_its_inbox_entry() throws Exception {
+        start();
+        lose(Instant.now());
+        publishAndAwaitHeld(1, 1);
+
+        workshop.execute("insert into inbox select waits_for::uuid, now() from held_events");
+
+        await().until(() -> workshop.done().equals(steps(1, 1)));
+    }
+
+    @Test
+    void events_do_not_keep_waiting_for_one_that_was_published_before_the_type_became_ordered() throws Exception {
+        start();
+        lose(Instant.now().minusSeconds(60));
+        publishAndAwaitHeld(1, 1);
+
+        workshop.execute("update ordered_types set since = now()");
+
+        await().until(() -> workshop.done().equals(steps(1, 1)));
+    }
+
+    @Test
+    void an_event_waits_for_nothing_after_ninety_days_without_one() throws Exception {
+        workshop.start(service().set("messaging.retention.interval", Duration.ofSeconds(1)));
+        lose(Instant.now());
+        workshop.execute("update ordered_subjects set last_at = now() - interval '91 days'");
+        await().until(() -> workshop.texts("select subject from ordered_subjects").isEmpty());
+
+        workshop.publish(new Step("chair", 1));
+
+        await().until(() -> workshop.done().equals(steps(1, 1)));
+    }
+}
