@@ -95,7 +95,9 @@ class DeliveryLimitIT {
     }
 
     private void publishNotes() throws SQLException {
-        workshop.publish(IntStream.range(0, MESSAGES).mapToObj(i -> new Note("note " + i)).toArray());
+        workshop.publish(IntStream.range(0, MESSAGES)
+                .mapToObj(i -> new Note("note " + i))
+                .toArray());
     }
 
     /** Returns every unacknowledged message to its queue, as the consumer timeout does. */
@@ -192,7 +194,8 @@ class DeliveryLimitIT {
         Warren warren = start();
         send(SOURCE);
         publishNotes();
-        workshop.publish(IntStream.range(0, MESSAGES).mapToObj(i -> new Step("a", i)).toArray());
+        workshop.publish(
+                IntStream.range(0, MESSAGES).mapToObj(i -> new Step("a", i)).toArray());
 
         for (int i = 0; i < 2 * LIMIT; i++) {
             awaitDelivered();
@@ -201,7 +204,8 @@ class DeliveryLimitIT {
 
         awaitDone(4 * MESSAGES);
         assertThat(workshop.done().stream().filter(it -> it.startsWith("step")))
-                .isEqualTo(IntStream.range(0, MESSAGES).mapToObj(i -> "step " + i).toList());
+                .isEqualTo(
+                        IntStream.range(0, MESSAGES).mapToObj(i -> "step " + i).toList());
     }
 
     @Test
@@ -235,7 +239,10 @@ class DeliveryLimitIT {
                 .consumes(Invoice.class, from -> from.queue(SOURCE).idFromField("name"))
                 .on(Invoice.class, (invoice, transaction) -> {
                     var rows = Sql.select(
-                            transaction.connection(), query, row -> true, transaction.message().id().toString());
+                            transaction.connection(),
+                            query,
+                            row -> true,
+                            transaction.message().id().toString());
                     Workshop.store(transaction, rows.size() + " rows for " + invoice.name());
                 }));
 

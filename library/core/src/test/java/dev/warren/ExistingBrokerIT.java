@@ -82,7 +82,8 @@ class ExistingBrokerIT {
             send("", "legacy.paid", properties, "{'name':'%x'}".formatted(id));
         }
 
-        workshop.start(storing().consumes(Paid.class, from -> from.queue("legacy.paid").idFromHeader("key")));
+        workshop.start(
+                storing().consumes(Paid.class, from -> from.queue("legacy.paid").idFromHeader("key")));
 
         awaitDone("80", "81", "82");
     }

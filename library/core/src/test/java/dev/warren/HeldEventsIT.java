@@ -34,12 +34,15 @@ class HeldEventsIT {
     private WarrenBuilder service() {
         return workshop.service()
                 .retries(Step.class, Retries.NONE)
-                .handler("assembly", Step.class, it -> it.transactional((step, transaction) -> {
-                    if (step.number() == 1 && isFirstFailing.get()) {
-                        throw new IllegalStateException("the first step fails");
-                    }
-                    Workshop.store(transaction, "step " + step.number());
-                }));
+                .handler(
+                        "assembly",
+                        Step.class,
+                        it -> it.transactional((step, transaction) -> {
+                            if (step.number() == 1 && isFirstFailing.get()) {
+                                throw new IllegalStateException("the first step fails");
+                            }
+                            Workshop.store(transaction, "step " + step.number());
+                        }));
     }
 
     private void start() throws Exception {
@@ -54,7 +57,9 @@ class HeldEventsIT {
     }
 
     private void publishAndAwaitHeld(int from, int to) throws SQLException {
-        workshop.publish(IntStream.rangeClosed(from, to).mapToObj(i -> new Step("chair", i)).toArray());
+        workshop.publish(IntStream.rangeClosed(from, to)
+                .mapToObj(i -> new Step("chair", i))
+                .toArray());
         await().until(() -> held() == to - from + 1);
     }
 
@@ -137,7 +142,8 @@ class HeldEventsIT {
         workshop.start(service().set("messaging.retention.interval", Duration.ofSeconds(1)));
         lose(Instant.now());
         workshop.execute("update ordered_subjects set last_at = now() - interval '91 days'");
-        await().until(() -> workshop.texts("select subject from ordered_subjects").isEmpty());
+        await().until(() ->
+                workshop.texts("select subject from ordered_subjects").isEmpty());
 
         workshop.publish(new Step("chair", 1));
 

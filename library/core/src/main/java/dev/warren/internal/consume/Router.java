@@ -87,7 +87,8 @@ final class Router {
             return;
         }
         if (Redeliveries.needsCopy(delivery)) {
-            redeliveries.replace(delivery, recipient(queue, delivery), returnQueue(queue), isAddressed(queue, delivery));
+            redeliveries.replace(
+                    delivery, recipient(queue, delivery), returnQueue(queue), isAddressed(queue, delivery));
         } else {
             redeliveries.afterCopies(delivery, () -> dispatch(queue, delivery, event, isReplay));
         }

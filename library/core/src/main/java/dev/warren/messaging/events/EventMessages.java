@@ -225,7 +225,10 @@ public final class EventMessages<E> {
         }
         var properties = Headers.with(delivery.properties(), UNREADABLE_ID, id).builder();
         return new Delivery(
-                delivery.channel(), delivery.envelope(), properties.messageId(null).build(), delivery.body());
+                delivery.channel(),
+                delivery.envelope(),
+                properties.messageId(null).build(),
+                delivery.body());
     }
 
     /** Source and id together identify a CloudEvent; a source holds no space. */
@@ -236,8 +239,9 @@ public final class EventMessages<E> {
         }
         UUID id = ForeignIds.of(event.getSource().toString(), event.getId());
         if (id == null || ForeignIds.hasLostBytes(event.getSource() + event.getId())) {
-            throw new UnreadableMessageException("the id \"%s\" or the source %s of the CloudEvent is blank or not valid UTF-8, so duplicates cannot be detected. Have the publisher send text"
-                    .formatted(event.getId(), event.getSource()));
+            throw new UnreadableMessageException(
+                    "the id \"%s\" or the source %s of the CloudEvent is blank or not valid UTF-8, so duplicates cannot be detected. Have the publisher send text"
+                            .formatted(event.getId(), event.getSource()));
         }
         String sequence = String.valueOf(event.getExtension("sequence"));
         return CloudEventBuilder.v1(event)

@@ -39,8 +39,10 @@ final class ForeignIds {
             return null;
         }
         byte[] prefix = (scope + " ").getBytes(UTF_8);
-        return UUID.nameUUIDFromBytes(
-                ByteBuffer.allocate(prefix.length + id.length).put(prefix).put(id).array());
+        return UUID.nameUUIDFromBytes(ByteBuffer.allocate(prefix.length + id.length)
+                .put(prefix)
+                .put(id)
+                .array());
     }
 
     /** JSON can hold unpaired surrogates, which would all be encoded as a question mark. No UTF-8 starts with 0xFF. */

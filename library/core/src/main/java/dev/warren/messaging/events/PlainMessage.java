@@ -85,7 +85,8 @@ final class PlainMessage {
                         Headers.of(properties).containsKey(EventMessages.UNREADABLE_ID)
                                 ? "message_id property in valid UTF-8"
                                 : "message_id property");
-            case Routes.Id.Header(String name) -> required(type, Headers.of(properties).get(name), "header " + name);
+            case Routes.Id.Header(String name) ->
+                required(type, Headers.of(properties).get(name), "header " + name);
             case Routes.Id.Field(String pointer) -> {
                 JsonNode value = (isEnvelope() ? tree().path("message") : tree()).at(pointer);
                 yield required(type, value.isTextual() || value.isNumber() ? value.asText() : null, "field " + pointer);

@@ -118,7 +118,8 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
-        var broker = new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
+        var broker =
+                new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
         sources = new SourceQueues(service.routes(), broker, this::receive);
         monitor = new Monitor(queues.names(), settings.timeout(), meters);
@@ -200,7 +201,8 @@ public final class Handlers implements QueueConsumer {
         queues.start();
         if (application.handlers().stream().anyMatch(HandlerDefinition::ordered)) {
             var sweep = new HeldEventSweep(service, environment.database(), environment.relay());
-            Waits.thread("held-events", () -> sweep.run(environment.machine(), stopping)).start();
+            Waits.thread("held-events", () -> sweep.run(environment.machine(), stopping))
+                    .start();
         }
     }
 

@@ -90,7 +90,8 @@ public final class HeldEventSweep {
         var types = Sql.transact(database, Turns::types);
         var missing = new ArrayList<UUID>();
         for (Held held : page) {
-            var turns = new Turns(service, Recipient.of(service, held.properties()).name());
+            var turns =
+                    new Turns(service, Recipient.of(service, held.properties()).name());
             var since = turns.orderedTypes(types);
             var awaited = Turns.predecessor(held.properties(), since);
             boolean isExpired = awaited.filter(it -> !Turns.mayStillArrive(it, held.properties(), since, now))

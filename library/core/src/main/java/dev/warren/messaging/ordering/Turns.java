@@ -237,7 +237,8 @@ public record Turns(Participant participant, @Nullable String handler) {
                     String queue = recipient().queue(properties.getType());
                     Instant now = row.time("now");
                     var sent = row.number("place") == 1 ? properties : withPredecessorSeen(properties, now);
-                    var message = new Message(UUID.randomUUID(), participant.ownExchange(), queue, sent, row.bytes("body"));
+                    var message =
+                            new Message(UUID.randomUUID(), participant.ownExchange(), queue, sent, row.bytes("body"));
                     return new Released(row.text("message_id"), now, message);
                 },
                 Sql.array("text", inboxIds, Object::toString));

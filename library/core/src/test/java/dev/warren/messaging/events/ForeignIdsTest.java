@@ -63,8 +63,7 @@ class ForeignIdsTest {
 
     @Test
     void uuids_are_compared_as_text() {
-        var ids = List.of(
-                "a-1-1-1-1", "0000000a-0001-0001-0001-000000000001", "0000000A-0001-0001-0001-000000000001");
+        var ids = List.of("a-1-1-1-1", "0000000a-0001-0001-0001-000000000001", "0000000A-0001-0001-0001-000000000001");
         assertThat(ids.stream().map(ForeignIdsTest::ofHeader)).doesNotHaveDuplicates();
     }
 
@@ -89,18 +88,28 @@ class ForeignIdsTest {
 
     @Provide
     Arbitrary<Set<List<Byte>>> bytes() {
-        var one = Arbitraries.of(0, 0x3F, 0x41, 0x61, 0x80, 0xBD, 0xBF, 0xC3, 0xEF, 0xFF).map(Integer::byteValue);
+        var one = Arbitraries.of(0, 0x3F, 0x41, 0x61, 0x80, 0xBD, 0xBF, 0xC3, 0xEF, 0xFF)
+                .map(Integer::byteValue);
         return one.list().ofMinSize(1).ofMaxSize(3).set().ofSize(30);
     }
 
     @Provide
     Arbitrary<Set<String>> texts() {
         var one = Arbitraries.of("\0", "?", "a", "A", "\uFFFD", "\uD800", "\uDC00", "\u00E9", "e\u0301");
-        return one.list().ofMinSize(1).ofMaxSize(3).map(it -> String.join("", it)).set().ofSize(30);
+        return one.list()
+                .ofMinSize(1)
+                .ofMaxSize(3)
+                .map(it -> String.join("", it))
+                .set()
+                .ofSize(30);
     }
 
     @Provide
     Arbitrary<String> ordinary() {
-        return Arbitraries.strings().alpha().numeric().withChars("-_:/\u00E4\u4E16").ofMinLength(1);
+        return Arbitraries.strings()
+                .alpha()
+                .numeric()
+                .withChars("-_:/\u00E4\u4E16")
+                .ofMinLength(1);
     }
 }
