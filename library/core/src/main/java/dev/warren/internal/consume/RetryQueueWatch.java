@@ -2,11 +2,12 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.health.Unfinished;
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.internal.consume.Outages.AbandonedException;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.BrokerTrouble;
@@ -109,6 +110,9 @@ public final class RetryQueueWatch implements AutoCloseable {
             problems.ended(queue, "Retry queue %s can be checked again".formatted(queue));
         } catch (IOException | AbandonedException | RuntimeException e) {
             if (channel != null) {
+                if (BrokerTrouble.refusal(channel.getCloseReason()) == AMQP.NOT_FOUND) {
+                    occupied.remove(delay);
+                }
                 Link.abort(channel);
             }
             if (connection.isOpen() && !closed.isDone()) {
