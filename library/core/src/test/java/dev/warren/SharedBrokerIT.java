@@ -82,17 +82,20 @@ class SharedBrokerIT {
         var names = List.of("requests", "events", "journal");
         names.forEach(name -> broker.policy(name, "^legacy$", Map.of("max-length", 7)));
         var queues = List.of("crm.requests", "crm.events", "old.workshop.events.dead", "workshop.reports.requests");
-        var definitions = (ObjectNode)
-                new ObjectMapper().readTree(withEveryQueue().definitions(workshop.vhost.name()));
+        var definitions =
+                (ObjectNode) new ObjectMapper().readTree(withEveryQueue().definitions(workshop.vhost.name()));
         // Users are shared with the other tests.
         definitions.remove(List.of("users", "permissions"));
 
         admin.importDefinitions(definitions.toString());
 
         assertThat(admin.get(vhost).path("description").asText()).isEqualTo("for all teams");
-        assertThat(names).allMatch(it -> broker.get("policies", it).get("pattern").asText().equals("^legacy$"));
+        assertThat(names)
+                .allMatch(
+                        it -> broker.get("policies", it).get("pattern").asText().equals("^legacy$"));
         assertThat(definitions.findValuesAsText("pattern"))
-                .noneMatch(pattern -> queues.stream().anyMatch(Pattern.compile(pattern).asPredicate()));
+                .noneMatch(pattern ->
+                        queues.stream().anyMatch(Pattern.compile(pattern).asPredicate()));
     }
 
     @Test
@@ -170,10 +173,13 @@ class SharedBrokerIT {
                 .broker(broker.grant(PREFIX, PREFIX, PREFIX))
                 .set("messaging.bindings-interval", Duration.ofSeconds(1))
                 .answers(ECHO, job -> job)
-                .handler("notes", Note.class, it -> it.retries(Retries.times(1, Duration.ofSeconds(1)))
-                        .nonTransactional((note, message) -> {
-                            throw new IllegalStateException("never");
-                        })));
+                .handler(
+                        "notes",
+                        Note.class,
+                        it -> it.retries(Retries.times(1, Duration.ofSeconds(1)))
+                                .nonTransactional((note, message) -> {
+                                    throw new IllegalStateException("never");
+                                })));
 
         workshop.publish(new Job("a"), new Note("b"));
 
@@ -184,14 +190,18 @@ class SharedBrokerIT {
                 .allSatisfy(it -> assertThat(it).asString().contains("ACCESS_REFUSED"));
         assertThatThrownBy(warren.ask(ECHO, new Job("a"), Duration.ofSeconds(5))::get)
                 .hasMessageContaining("replies.workshop");
-        assertThat(warnings(broker.user)).as("registry, replies, requests and journal").hasSize(4);
+        assertThat(warnings(broker.user))
+                .as("registry, replies, requests and journal")
+                .hasSize(4);
 
         broker.grant(".*", ".*", ".*");
 
-        await().untilAsserted(
-                        () -> assertThat(warren.health()).doesNotContainKeys("registry", "requests", "journal"));
+        await().untilAsserted(() -> assertThat(warren.health()).doesNotContainKeys("registry", "requests", "journal"));
         await().ignoreException(ExecutionException.class)
-                .until(() -> warren.ask(ECHO, new Job("a"), Duration.ofSeconds(5)).get(), new Job("a")::equals);
+                .until(
+                        () -> warren.ask(ECHO, new Job("a"), Duration.ofSeconds(5))
+                                .get(),
+                        new Job("a")::equals);
         assertThat(warren.health()).doesNotContainKey("queueGap");
     }
 
@@ -249,7 +259,8 @@ class SharedBrokerIT {
 
         var listed = Files.readAllLines(Path.of("../../docs/library/database-and-broker.md")).stream()
                 .filter(line -> line.startsWith("| `"))
-                .flatMap(line -> Pattern.compile("`(.+?)`").matcher(line.split("\\|")[1]).results())
+                .flatMap(line ->
+                        Pattern.compile("`(.+?)`").matcher(line.split("\\|")[1]).results())
                 .map(name -> name.group(1)
                         .replace(".", "\\.")
                         .replace("SERVICE", "workshop")

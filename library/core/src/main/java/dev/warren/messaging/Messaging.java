@@ -2,16 +2,16 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.consume.RetryQueueWatch;
+import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.HealthSettings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.StoredWork;
 import dev.warren.internal.health.Unfinished.Kind;
-import com.rabbitmq.client.Address;
-import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.RetryQueueWatch;
-import dev.warren.internal.consume.Route;
 import dev.warren.internal.runtime.BrokerConnector;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.internal.schema.Schema;
@@ -212,7 +212,8 @@ public final class Messaging implements AutoCloseable {
         retention = Settings.read(RetentionSettings.class, settings);
         requestSettings = Settings.read(RequestSettings.class, settings);
         topology = Settings.read(TopologySettings.class, settings);
-        progress = new ProgressMonitor(Settings.read(HealthSettings.class, settings).stallThreshold());
+        progress = new ProgressMonitor(
+                Settings.read(HealthSettings.class, settings).stallThreshold());
         cleaner = new Cleaner(
                 this.infrastructure.database(),
                 Stream.concat(retention.tables().stream(), infrastructure.aged().stream())

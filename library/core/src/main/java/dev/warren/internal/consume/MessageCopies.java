@@ -70,7 +70,8 @@ final class MessageCopies {
         Message message =
                 copy.parked() && stackTrace != null ? withStackTrace(copy.message(), stackTrace) : copy.message();
         var avoidedDelay = Participant.RETRY_QUEUE_DELAYS.stream()
-                .filter(it -> avoidsRetryQueues && context.service().retryQueue(it).equals(message.routingKey()))
+                .filter(it ->
+                        avoidsRetryQueues && context.service().retryQueue(it).equals(message.routingKey()))
                 .findFirst();
         if (avoidedDelay.isPresent()) {
             storeDelayed(source.delivery(), toServiceQueue(message.properties(), message.body()), avoidedDelay.get());

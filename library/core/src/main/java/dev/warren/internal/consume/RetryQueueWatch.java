@@ -143,7 +143,8 @@ public final class RetryQueueWatch implements AutoCloseable {
             }
             Instant now = context.machine().now();
             Optional<Duration> age = failedAt(taken.getProps()).map(it -> Duration.between(it, now));
-            boolean isLate = age.filter(it -> it.compareTo(delay.plus(GRACE)) >= 0).isPresent();
+            boolean isLate =
+                    age.filter(it -> it.compareTo(delay.plus(GRACE)) >= 0).isPresent();
             // If other messages have left, this one may have been late in reaching the queue.
             if (isLate && !period.hasShrunk()) {
                 report(queue);

@@ -2,10 +2,10 @@ package dev.warren.internal.runtime;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.OpenDeliveries;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Connections;
@@ -60,7 +60,8 @@ public final class BrokerConnector {
         return new Link(name, connection -> open(threads, connection, needsJournal));
     }
 
-    private Connection open(ExecutorService threads, String name, boolean needsJournal) throws IOException, TimeoutException {
+    private Connection open(ExecutorService threads, String name, boolean needsJournal)
+            throws IOException, TimeoutException {
         // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
         // time.
         var nodes = new ArrayList<>(addresses);

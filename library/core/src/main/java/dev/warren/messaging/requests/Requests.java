@@ -171,7 +171,9 @@ public final class Requests implements AutoCloseable {
 
     private String brokerTrouble() {
         String trouble = link.trouble();
-        return trouble == null ? problem().orElse("the broker is blocking publishers, or the reply queue is not ready yet") : trouble;
+        return trouble == null
+                ? problem().orElse("the broker is blocking publishers, or the reply queue is not ready yet")
+                : trouble;
     }
 
     private void publish(Line open, BasicProperties properties, byte[] body, CompletableFuture<?> answer) {

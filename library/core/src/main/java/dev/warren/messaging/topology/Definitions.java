@@ -94,7 +94,10 @@ public final class Definitions {
         exchange(REQUESTS, "direct");
         exchange(REPLIES, "direct");
         if (hasJournal) {
-            queue(JOURNAL, "stream", settings().put("max-length-bytes", 5_000_000_000L).put("max-age", "7D"));
+            queue(
+                    JOURNAL,
+                    "stream",
+                    settings().put("max-length-bytes", 5_000_000_000L).put("max-age", "7D"));
         }
         for (String type : new TreeSet<>(internal)) {
             if (!personal.contains(type)) {
