@@ -23,9 +23,9 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
     /** A parked event counts only if it is whole and has the true reason. */
     private static final String ACTUAL = """
             with parked as (
-                select (encode(body, 'escape')::json ->> 'id')::uuid as id, reason,
-                    length(encode(body, 'escape')::json ->> 'text') as length
-                from dead_letters where status = 'PARKED'),
+                select substring(json from '"id":"(.{36})"')::uuid as id, reason,
+                    length(substring(json from '"text":"(x*)"}')) as length
+                from dead_letters, encode(body, 'escape') as json where status = 'PARKED'),
             actual as (
                 select id, effect from effects
                 union all

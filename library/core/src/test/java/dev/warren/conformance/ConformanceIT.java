@@ -103,7 +103,7 @@ class ConformanceIT {
         var table = new StringBuilder("Conformance with -Dwarren.seed=" + SEED + "\n");
         verdicts.forEach((combination, verdict) -> table.append("%-125s %s%n".formatted(combination, switch (verdict.state()) {
             case SUCCESS -> verdict.resultNow();
-            case FAILED -> new Verdict(Kind.FAILED, verdict.exceptionNow().toString());
+            case FAILED -> new Verdict(Kind.FAILED, verdict.exceptionNow().toString().replaceAll("\\s+", " "));
             case RUNNING, CANCELLED -> new Verdict(Kind.FAILED, "did not end");
         })));
         if (!Brokers.hasBothVersions()) {

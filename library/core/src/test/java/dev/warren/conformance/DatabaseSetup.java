@@ -55,8 +55,8 @@ final class DatabaseSetup implements AutoCloseable {
                         kind == Database.NO_DDL_RIGHTS ? database.user() : database.owner(),
                         database.password(),
                         combination.driver().parameters,
-                        // The manual requires it.
-                        pgBouncer == null ? "" : "&prepareThreshold=0");
+                        // The second makes the driver send its application name at login, where PgBouncer sees it.
+                        pgBouncer == null ? "" : "&prepareThreshold=0&assumeMinServerVersion=10");
     }
 
     private static List<String> settings(Database kind) {

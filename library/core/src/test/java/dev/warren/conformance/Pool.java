@@ -36,8 +36,7 @@ enum Pool {
         boolean isolates = combination.poolSetsIsolation();
         boolean reclaims = combination.poolOption() == PoolOption.POOL_RECLAIMS;
         return switch (combination.pool()) {
-            case HIKARI -> hikari(url, true, isolates, reclaims);
-            case HIKARI_NO_AUTO_COMMIT -> hikari(url, false, isolates, reclaims);
+            case HIKARI, HIKARI_NO_AUTO_COMMIT -> hikari(combination, url, isolates, reclaims);
             case TOMCAT -> tomcat(url, isolates, reclaims);
             case DBCP -> dbcp(url, isolates, reclaims);
             case C3P0 -> c3p0(url, isolates, reclaims);
@@ -58,16 +57,19 @@ enum Pool {
         }
     }
 
-    private static DataSource hikari(String url, boolean autoCommit, boolean isolates, boolean reclaims) {
+    private static DataSource hikari(Combination combination, String url, boolean isolates, boolean reclaims) {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(SIZE);
-        pool.setAutoCommit(autoCommit);
+        pool.setAutoCommit(combination.pool() == HIKARI);
+        if (combination.database() == Combination.Database.CONNECTION_LIMIT) {
+            // A pool that fills itself at once leaves no connection for the migrations, and the start is refused.
+            pool.setMinimumIdle(1);
+        }
         if (isolates) {
             pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
         }
         if (reclaims) {
-            pool.setMinimumIdle(1);
             // The shortest that HikariCP accepts.
             pool.setMaxLifetime(30_000);
         }
