@@ -26,7 +26,7 @@ import javax.sql.DataSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
-/** A running {@link Shop} with its pool. All timeouts of Warren and of the broker's client have their defaults. */
+/** A running {@link Shop} with its pool. Once it has started, all timeouts have their defaults. */
 record Application(Combination combination, DataSource pool, Warren warren) implements AutoCloseable {
 
     /** What an instance needs to start, in this JVM or in another. */
@@ -57,6 +57,10 @@ record Application(Combination combination, DataSource pool, Warren warren) impl
             if (combination.broker() == Broker.MESSAGE_TTL || combination.broker() == Broker.LENGTH_LIMIT) {
                 service.set("messaging.management-uri", List.of(URI.create(settings.managementUri())));
             }
+            // The refusal behind PgBouncer comes only after the whole timeout.
+            boolean refused = combination.database() == Database.PGBOUNCER
+                    && combination.driver() == Combination.Driver.CURRENT_SCHEMA;
+            service.startupTimeout(refused ? Duration.ofMinutes(1) : Await.LIMIT);
             service.database(pool).broker(broker).meterRegistry(new SimpleMeterRegistry());
             return new Application(combination, pool, service.start());
         } catch (RuntimeException e) {

@@ -45,7 +45,9 @@ final class BrokerSetup implements AutoCloseable {
         admin.put("vhosts/" + name, quorumByDefault ? Map.of("default_queue_type", "quorum") : Map.of());
         admin.grant(admin.user(), name, ".*", ".*", ".*");
         admin.putUser(name, password, "management");
-        channel = admin.connections(broker.host(), broker.port(), name).newConnection().createChannel();
+        channel = admin.connections(broker.host(), broker.port(), name)
+                .newConnection()
+                .createChannel();
         channel.confirmSelect();
         channel.queueDeclare(EXISTING_QUEUE, true, false, false, QUORUM);
         // The released definitions have a policy for every name that ends in .requests.
@@ -80,7 +82,8 @@ final class BrokerSetup implements AutoCloseable {
             var definitions = (ObjectNode)
                     (combination.topology() == Topology.RELEASED
                             ? JSON.readTree(getClass().getResourceAsStream("/released/5/conformance-definitions.json"))
-                            : JSON.readTree(Application.service(combination, true, Path.of("")).definitions(name)));
+                            : JSON.readTree(Application.service(combination, true, Path.of(""))
+                                    .definitions(name)));
             rights = definitions.path("permissions").get(0);
             definitions.remove(List.of("vhosts", "users", "permissions"));
             definitions.findParents("vhost").forEach(it -> ((ObjectNode) it).put("vhost", name));
@@ -89,7 +92,12 @@ final class BrokerSetup implements AutoCloseable {
         if (combination.broker() == Broker.OWN_PREFIX_ONLY) {
             admin.grant(name, name, "^shop\\.", "^shop\\.", "^(shop\\.|legacy\\.imports$)");
         } else {
-            admin.grant(name, name, rights.path("configure").asText(), rights.path("write").asText(), rights.path("read").asText());
+            admin.grant(
+                    name,
+                    name,
+                    rights.path("configure").asText(),
+                    rights.path("write").asText(),
+                    rights.path("read").asText());
         }
     }
 
@@ -100,7 +108,8 @@ final class BrokerSetup implements AutoCloseable {
     /** Publishes plain JSON, as a team that does not use Warren. */
     void send(String queue, List<UUID> ids) throws Exception {
         for (UUID id : ids) {
-            var properties = new BasicProperties.Builder().messageId(id.toString()).deliveryMode(2);
+            var properties =
+                    new BasicProperties.Builder().messageId(id.toString()).deliveryMode(2);
             channel.basicPublish("", queue, properties.build(), ("{\"id\": \"" + id + "\"}").getBytes(UTF_8));
         }
         channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
@@ -128,7 +137,9 @@ final class BrokerSetup implements AutoCloseable {
         }
         for (JsonNode policy : admin.get("policies/" + name)) {
             if (!policy.path("name").asText().equals("provider")
-                    && Pattern.compile(policy.path("pattern").asText()).matcher(neighbour).find()) {
+                    && Pattern.compile(policy.path("pattern").asText())
+                            .matcher(neighbour)
+                            .find()) {
                 damage.add("the policy %s applies to %s".formatted(policy.path("name"), neighbour));
             }
         }

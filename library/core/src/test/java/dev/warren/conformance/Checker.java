@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares what happened with what the application committed, and knows which refusals and reports are true. */
 record Checker(Combination combination, DatabaseSetup database, BrokerSetup broker, Path mail) {
@@ -75,14 +76,13 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
      * wait only during a fault, so it explains no other loss.
      */
     Optional<String> reportedLoss(Warren warren, Round round) {
-        String key = Map.of(Broker.MESSAGE_TTL, "message-ttl", Broker.LENGTH_LIMIT, "max-length")
-                .get(combination.broker());
-        if (key == null || round != Round.DURING_FAULT || combination.fault() == Fault.NO_FAULT) {
+        boolean drops = combination.broker() == Broker.MESSAGE_TTL || combination.broker() == Broker.LENGTH_LIMIT;
+        if (!drops || round != Round.DURING_FAULT || combination.fault() == Fault.NO_FAULT) {
             return Optional.empty();
         }
-        return warren.health().values().stream()
-                .map(String::valueOf)
-                .filter(it -> it.contains(key) && it.contains("provider"))
+        // The code of the finding is the name of the value.
+        return Stream.of(String.valueOf(warren.health().get("policies")).split("; "))
+                .filter(it -> it.startsWith(combination.broker() + ":"))
                 .findFirst();
     }
 
@@ -115,14 +115,16 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
     /** Returns where health is wrong about a service that has finished its work. */
     List<String> wrongHealth(Warren warren, boolean lossy) throws SQLException {
         var expected = new HashMap<>(Map.of("database", "up", "broker", "up", "consuming", "yes"));
-        expected.put("deadLetters", database.select("select count(*) from dead_letters").getFirst());
+        expected.put(
+                "deadLetters",
+                database.select("select count(*) from dead_letters").getFirst());
         if (!lossy) {
             expected.put("progress", "yes");
         }
         Map<String, Object> health = warren.health();
         var wrong = new ArrayList<String>();
         expected.forEach((key, value) -> {
-            if (!value.equals(String.valueOf(health.getOrDefault(key, value)))) {
+            if (!value.equals(String.valueOf(health.get(key)))) {
                 wrong.add("health has %s=%s instead of %s".formatted(key, health.get(key), value));
             }
         });
@@ -134,7 +136,8 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
 
     /** Returns the reason with which Warren has parked an event that is too large for the broker. */
     Optional<String> reportedSize() throws SQLException {
-        return database.select("select reason from dead_letters where length(body) > ?", Brokers.SMALL_MESSAGE_LIMIT)
+        return database
+                .select("select reason from dead_letters where length(body) > ?", Brokers.SMALL_MESSAGE_LIMIT)
                 .stream()
                 .findFirst();
     }
@@ -145,6 +148,9 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
 
     private Sql.Values mails() throws IOException {
         // The last line may be incomplete.
-        return Sql.array("text", Files.readString(mail).lines().filter(it -> it.length() == 36).toList(), it -> it);
+        return Sql.array(
+                "text",
+                Files.readString(mail).lines().filter(it -> it.length() == 36).toList(),
+                it -> it);
     }
 }

@@ -49,8 +49,8 @@ class ConformanceIT {
             "SILENT_BROKER");
 
     private final Map<Combination, Future<Verdict>> verdicts = new LinkedHashMap<>();
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(AT_ONCE, Thread.ofPlatform().daemon().name("combination-", 1).factory());
+    private final ExecutorService threads = Executors.newFixedThreadPool(
+            AT_ONCE, Thread.ofPlatform().daemon().name("combination-", 1).factory());
 
     private Path folder;
     private Brokers brokers;
@@ -76,7 +76,8 @@ class ConformanceIT {
         var rows = Pairwise.rows(Combination.DIMENSIONS, SEED);
         var chosen = Boolean.getBoolean("warren.long") ? rows : Pairwise.sample(rows);
         var only = Pattern.compile(System.getProperty("warren.only", "")).asPredicate();
-        return Stream.concat(ALWAYS.stream().map(Combination::parse), chosen.stream().map(Combination::of))
+        return Stream.concat(
+                        ALWAYS.stream().map(Combination::parse), chosen.stream().map(Combination::of))
                 .distinct()
                 .filter(it -> only.test(it.toString()))
                 // The quickest come last, so that no slow one is left alone at the end.
@@ -101,11 +102,17 @@ class ConformanceIT {
         threads.shutdownNow();
         brokers.close();
         var table = new StringBuilder("Conformance with -Dwarren.seed=" + SEED + "\n");
-        verdicts.forEach((combination, verdict) -> table.append("%-125s %s%n".formatted(combination, switch (verdict.state()) {
-            case SUCCESS -> verdict.resultNow();
-            case FAILED -> new Verdict(Kind.FAILED, verdict.exceptionNow().toString().replaceAll("\\s+", " "));
-            case RUNNING, CANCELLED -> new Verdict(Kind.FAILED, "did not end");
-        })));
+        verdicts.forEach((combination, verdict) -> table.append("%-125s %s%n"
+                .formatted(
+                        combination,
+                        switch (verdict.state()) {
+                            case SUCCESS -> verdict.resultNow();
+                            case FAILED ->
+                                new Verdict(
+                                        Kind.FAILED,
+                                        verdict.exceptionNow().toString().replaceAll("\\s+", " "));
+                            case RUNNING, CANCELLED -> new Verdict(Kind.FAILED, "did not end");
+                        })));
         if (!Brokers.hasBothVersions()) {
             table.append("LEFT OUT: a second RabbitMQ version. All combinations ran on ")
                     .append(TestBroker.get().admin().version());

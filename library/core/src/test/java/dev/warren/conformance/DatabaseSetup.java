@@ -46,7 +46,8 @@ final class DatabaseSetup implements AutoCloseable {
         if (kind == Database.NO_DDL_RIGHTS) {
             Sql.update(direct, tablesOfWarren());
         }
-        int serverPort = URI.create(database.jdbcUrl().substring("jdbc:".length())).getPort();
+        int serverPort =
+                URI.create(database.jdbcUrl().substring("jdbc:".length())).getPort();
         network = new Network("127.0.0.1", pgBouncer == null ? serverPort : pgBouncer.port());
         applicationUrl = "jdbc:postgresql://127.0.0.1:%s/%s?user=%s&password=%s&ApplicationName=shop%s%s"
                 .formatted(

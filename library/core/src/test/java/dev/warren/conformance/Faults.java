@@ -32,7 +32,9 @@ record Faults(DatabaseSetup database, BrokerSetup broker) {
         database.direct.setAutoCommit(false);
         Sql.update(database.direct, "lock table outbox, inbox");
         broker.send(EXISTING_QUEUE, List.of(imported));
-        until("statements wait for both tables", () -> database.select(BLOCKED_TABLES).size() == 2);
+        until(
+                "statements wait for both tables",
+                () -> database.select(BLOCKED_TABLES).size() == 2);
         database.network.silenceAndFailOver();
         database.direct.setAutoCommit(true);
         publishDirectly(warren);
@@ -67,11 +69,15 @@ record Faults(DatabaseSetup database, BrokerSetup broker) {
                 Jvm.brief("-Xmx128m", "-cp", System.getProperty("java.class.path"), Application.class.getName()));
         command.environment().put("SETTINGS", new ObjectMapper().writeValueAsString(settings));
         importOrders(Round.DURING_FAULT);
-        Process child = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process child =
+                command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             String last = "select id from expected where round = ? and effect = ?";
-            until("the other JVM has published", () -> !child.isAlive()
-                    || !database.select(last, Round.DURING_FAULT, Workload.LAST_EFFECT).isEmpty());
+            until(
+                    "the other JVM has published",
+                    () -> !child.isAlive()
+                            || !database.select(last, Round.DURING_FAULT, Workload.LAST_EFFECT)
+                                    .isEmpty());
             if (!child.isAlive()) {
                 throw new AssertionError("the other JVM has failed: " + Files.readString(log));
             }

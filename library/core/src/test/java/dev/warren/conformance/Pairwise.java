@@ -47,7 +47,9 @@ final class Pairwise {
         var sample = new ArrayList<List<T>>();
         while (!unseen.isEmpty()) {
             List<T> best = Collections.max(
-                    rows, Comparator.comparing(row -> row.stream().filter(unseen::contains).count()));
+                    rows,
+                    Comparator.comparing(
+                            row -> row.stream().filter(unseen::contains).count()));
             sample.add(best);
             best.forEach(unseen::remove);
         }

@@ -21,7 +21,9 @@ class PairwiseTest {
             for (int second = 0; second < first; second++) {
                 int i = first;
                 int j = second;
-                assertThat(rows.stream().map(row -> List.of(row.get(i), row.get(j))).distinct())
+                assertThat(rows.stream()
+                                .map(row -> List.of(row.get(i), row.get(j)))
+                                .distinct())
                         .hasSize(DIMENSIONS.get(i).size() * DIMENSIONS.get(j).size());
             }
         }

@@ -41,14 +41,20 @@ final class Scenario {
         checker = new Checker(combination, database, broker, mail);
         faults = new Faults(database, broker);
         settings = new Settings(
-                combination.toString(), database.applicationUrl, broker.applicationUri, broker.managementUri(), mail.toString(), true);
+                combination.toString(),
+                database.applicationUrl,
+                broker.applicationUri,
+                broker.managementUri(),
+                mail.toString(),
+                true);
     }
 
     /** @throws AssertionError if Warren neither works, nor refuses, nor reports */
     static Verdict run(Combination combination, TestBroker server, Path folder) throws Exception {
         try (var database = new DatabaseSetup(combination);
                 var broker = new BrokerSetup(combination, server)) {
-            var scenario = new Scenario(combination, database, broker, folder, Files.createFile(folder.resolve("mail")));
+            var scenario =
+                    new Scenario(combination, database, broker, folder, Files.createFile(folder.resolve("mail")));
             try {
                 return scenario.run();
             } finally {
@@ -64,7 +70,9 @@ final class Scenario {
             application = Application.start(settings);
         } catch (IllegalStateException | IllegalArgumentException refusal) {
             String words = String.valueOf(refusal.getMessage());
-            if (checker.trueRefusal(settings.ordered()).filter(it -> Pattern.compile(it).matcher(words).find()).isEmpty()) {
+            if (checker.trueRefusal(settings.ordered())
+                    .filter(it -> Pattern.compile(it).matcher(words).find())
+                    .isEmpty()) {
                 throw new AssertionError("refused without a true cause: " + words, refusal);
             }
             if (checker.trueRefusal(false).isPresent()) {
@@ -92,7 +100,8 @@ final class Scenario {
         requireNone(checker.leftOver(loss.isPresent()));
         requireNone(checker.violations(settings.ordered()));
         Optional<String> report = loss.isPresent() ? loss : checker.reportedSize();
-        return new Verdict(report.isPresent() ? Kind.REPORTED : Kind.WORKS, "after %s s %s".formatted(seconds, report.orElse("")));
+        return new Verdict(
+                report.isPresent() ? Kind.REPORTED : Kind.WORKS, "after %s s %s".formatted(seconds, report.orElse("")));
     }
 
     private void causeFault() throws Exception {
@@ -141,7 +150,8 @@ final class Scenario {
     }
 
     private boolean isHealthyAndIdle() throws Exception {
-        return checker.wrongHealth(application.warren(), true).isEmpty() && checker.leftOver(true).isEmpty();
+        return checker.wrongHealth(application.warren(), true).isEmpty()
+                && checker.leftOver(true).isEmpty();
     }
 
     private void awaitNone(Callable<List<String>> findings) throws Exception {
@@ -154,7 +164,8 @@ final class Scenario {
 
     private void requireNone(List<String> findings) {
         if (!findings.isEmpty()) {
-            var health = new TreeMap<>(application == null ? Map.of() : application.warren().health());
+            var health = new TreeMap<>(
+                    application == null ? Map.of() : application.warren().health());
             health.remove("handlers");
             throw new AssertionError(String.join("; ", findings) + "; health: " + health);
         }

@@ -69,14 +69,18 @@ final class Shop {
     private static final Effect<Trip> CHARGE = Effect.named("charge");
 
     static final SagaDefinition<Trip> TRIP = SagaDefinition.of("trip", Trip.class, Trip::id)
-            .step("room", step -> step.publish(Reserve.class, trip -> new Reserve(trip.id()))
-                    .completesOn(Reserved.class)
-                    .timeout(ofMinutes(30))
-                    .compensate(Release.class, trip -> new Release(trip.id())))
-            .step("pay", step -> step.call(CHARGE, trip -> trip)
-                    .timeout(ofSeconds(15))
-                    .retries(Retries.times(50, ofSeconds(1)))
-                    .noCompensation())
+            .step(
+                    "room",
+                    step -> step.publish(Reserve.class, trip -> new Reserve(trip.id()))
+                            .completesOn(Reserved.class)
+                            .timeout(ofMinutes(30))
+                            .compensate(Release.class, trip -> new Release(trip.id())))
+            .step(
+                    "pay",
+                    step -> step.call(CHARGE, trip -> trip)
+                            .timeout(ofSeconds(15))
+                            .retries(Retries.times(50, ofSeconds(1)))
+                            .noCompensation())
             .onSuccess(TripEnded.class, trip -> new TripEnded(trip.id()))
             .onFailure(TripCancelled.class, (trip, reason) -> new TripCancelled(trip.id()));
 
@@ -88,26 +92,44 @@ final class Shop {
                 .publishes(Placed.class, Flaky.class, Poison.class, Reminder.class, Document.class)
                 .publishes(Reserved.class)
                 .on(Placed.class, (it, tx) -> record(tx, it.id(), "default"))
-                .handler("pack", Placed.class, handler -> handler.concurrency(3)
-                        .transactional((it, tx) -> record(tx, it.id(), "concurrent")))
-                .handler("count", Placed.class, handler -> handler.batch(5, ofMillis(50))
-                        .transactional((it, tx) -> record(tx, it.id(), "batch")))
-                .handler("mail", Placed.class, handler -> handler.nonTransactional(
-                        (it, message) -> Files.writeString(mail, it.id() + "\n", APPEND)))
+                .handler(
+                        "pack",
+                        Placed.class,
+                        handler -> handler.concurrency(3).transactional((it, tx) -> record(tx, it.id(), "concurrent")))
+                .handler(
+                        "count",
+                        Placed.class,
+                        handler ->
+                                handler.batch(5, ofMillis(50)).transactional((it, tx) -> record(tx, it.id(), "batch")))
+                .handler(
+                        "mail",
+                        Placed.class,
+                        handler -> handler.nonTransactional(
+                                (it, message) -> Files.writeString(mail, it.id() + "\n", APPEND)))
                 // The first retry of the default schedule uses a retry queue, and that of a named handler the outbox.
                 .on(Flaky.class, (it, tx) -> recordAtRetry(tx, it.id(), "retry"))
-                .handler("pack", Flaky.class, handler -> handler.concurrency(3)
-                        .retries(Retries.times(20, ofMillis(700)))
-                        .transactional((it, tx) -> recordAtRetry(tx, it.id(), "named retry")))
-                .handler(Poison.class, handler -> handler.retries(Retries.times(1, ofSeconds(1)))
-                        .transactional((it, tx) -> {
-                            record(tx, it.id(), "poison");
-                            throw new IllegalStateException(POISON);
-                        }))
+                .handler(
+                        "pack",
+                        Flaky.class,
+                        handler -> handler.concurrency(3)
+                                .retries(Retries.times(20, ofMillis(700)))
+                                .transactional((it, tx) -> recordAtRetry(tx, it.id(), "named retry")))
+                .handler(
+                        Poison.class,
+                        handler -> handler.retries(Retries.times(1, ofSeconds(1)))
+                                .transactional((it, tx) -> {
+                                    record(tx, it.id(), "poison");
+                                    throw new IllegalStateException(POISON);
+                                }))
                 // Warren follows the database's clock, which it knows only approximately.
-                .on(Reminder.class, (it, tx) -> record(
-                        tx, it.id(), Instant.now().plusSeconds(1).isBefore(it.due()) ? "early" : "delayed"))
-                .on(Document.class, (it, tx) -> record(tx, it.id(), "document of " + it.text().length()))
+                .on(
+                        Reminder.class,
+                        (it, tx) -> record(
+                                tx, it.id(), Instant.now().plusSeconds(1).isBefore(it.due()) ? "early" : "delayed"))
+                .on(
+                        Document.class,
+                        (it, tx) ->
+                                record(tx, it.id(), "document of " + it.text().length()))
                 .consumes(Imported.class, from -> from.queue(EXISTING_QUEUE))
                 .on(Imported.class, (it, tx) -> record(tx, it.id(), "imported"))
                 .event(Booked.class, "shop.booked.v1", event -> {
