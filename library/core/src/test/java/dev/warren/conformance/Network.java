@@ -34,7 +34,7 @@ final class Network implements AutoCloseable {
         return open.size();
     }
 
-    /** The open connections stop passing bytes, and neither side is told. */
+    /** The open connections stop passing bytes, and neither side is notified. */
     void silence() {
         silent.addAll(open);
     }
