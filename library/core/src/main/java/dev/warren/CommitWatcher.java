@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
@@ -43,6 +44,7 @@ final class CommitWatcher implements AutoCloseable {
     /** @param mayBeOpen whether its transaction may still commit if the row is not visible yet */
     private record Followed(Message message, long since, boolean mayBeOpen) {}
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final DataSource database;
     private final Consumer<List<Message>> relay;
     private final LinkedBlockingQueue<Followed> published = new LinkedBlockingQueue<>(MOST_FOLLOWED);
@@ -123,12 +125,13 @@ final class CommitWatcher implements AutoCloseable {
             long now = System.nanoTime();
             open.removeIf(it ->
                     !it.mayBeOpen() || there.contains(it.message().id()) || now - it.since() > FOLLOWED.toNanos());
+            problems.ended("check", "Committed events are sent without delay again");
             return there.size();
         } catch (SQLException | RuntimeException e) {
-            log.warn(
+            problems.occurred(
+                    "check",
                     "Could not check which published events are committed; they stay in the outbox and are "
-                            + "sent later: {}",
-                    e.getMessage());
+                            + "sent later: " + e.getMessage());
             open.clear();
             return 0;
         }

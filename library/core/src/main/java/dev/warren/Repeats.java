@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.internal.health.Unfinished;
 import dev.warren.RepeatPlanner.Plan;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Traces;
@@ -33,6 +34,7 @@ final class Repeats implements AutoCloseable {
 
     private record Checked(Plan plan, Instant at) {}
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final String service;
     private final List<Repeat> repeats;
     private final Publisher publisher;
@@ -80,8 +82,10 @@ final class Repeats implements AutoCloseable {
         while (!Waits.happens(closing, wait)) {
             try {
                 wait = untilNextCheck(check(planner, start));
+                problems.ended("check", "Recurring events are stored again");
             } catch (SQLException | RuntimeException e) {
-                log.warn("Recurring events could not be stored; retrying in {}: {}", PAUSE, e.getMessage());
+                problems.occurred(
+                        "check", "Recurring events could not be stored; retrying in " + PAUSE + ": " + e.getMessage());
                 wait = PAUSE;
             }
         }

@@ -29,7 +29,8 @@ public interface Decider<K extends Comparable<K>, S, I, F> {
      * event types that the service has declared.
      *
      * @param sequence the version of the aggregate that published the event; events arrive in any order, so use it to
-     *     distinguish older events from newer ones
+     *     distinguish older events from newer ones. For an event of {@code Warren.publish}, it is the publisher's time
+     *     in microseconds, which has gaps
      */
     default I toInput(Object event, long sequence) {
         return hear(event, sequence);

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
@@ -43,6 +44,7 @@ public final class JournalReader implements AutoCloseable {
     /** For a place behind the end that was told, which may have moved on since, and not for what is before it. */
     private static final Duration AWAITED = Duration.ofSeconds(2);
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final Link link;
     private final int prefetch;
     private final Receiver receiver;
@@ -109,9 +111,7 @@ public final class JournalReader implements AutoCloseable {
                     readOn(connection);
                 } catch (IOException | ShutdownSignalException e) {
                     String reason = BrokerTrouble.inWords(e);
-                    if (!reason.equals(trouble)) {
-                        log.warn("Cannot read the journal stream and will retry: {}", reason);
-                    }
+                    problems.occurred("read", "Cannot read the journal stream and will retry: " + reason);
                     trouble = reason;
                     Waits.happens(stopped, PAUSE);
                 }
@@ -136,6 +136,7 @@ public final class JournalReader implements AutoCloseable {
         Start.Request request = start.request(end, knowsIds ? 0 : REMEMBERED);
         try (var journal = new Cursor(connection, request.argument(), prefetch)) {
             trouble = null;
+            problems.ended("read", "The journal stream is read again");
             if (request.awaited() != null && !isFound(request.awaited(), end, journal)) {
                 receiver.gap();
                 ids.clear();

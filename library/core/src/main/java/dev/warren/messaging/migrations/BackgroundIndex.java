@@ -3,6 +3,7 @@ package dev.warren.messaging.migrations;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.broker.Waits;
@@ -52,6 +53,7 @@ public final class BackgroundIndex implements AutoCloseable {
         READY
     }
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final String name;
     private final String qualifiedName;
     private final String create;
@@ -92,6 +94,7 @@ public final class BackgroundIndex implements AutoCloseable {
                 return;
             }
         }
+        problems.ended(name, "Building the index " + name + " is no longer retried");
     }
 
     /** Returns false if another attempt is needed. */
@@ -110,7 +113,8 @@ public final class BackgroundIndex implements AutoCloseable {
                 return true;
             }
             if (!stopping.isDone()) {
-                log.warn("Building the index {} failed and will be retried: {}", name, Failures.reason(e));
+                problems.occurred(
+                        name, "Building the index " + name + " failed and will be retried: " + Failures.reason(e));
             }
             return false;
         }

@@ -6,6 +6,7 @@ import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
@@ -63,6 +64,7 @@ public final class CatchUp {
     /** @param prefetch deliveries that may be unacknowledged at a time */
     public record Surroundings(Links links, Upkeep upkeep, DataSource database, int prefetch, Clock clock) {}
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final Participant participant;
     private final Surroundings surroundings;
     private final Handler handler;
@@ -98,13 +100,12 @@ public final class CatchUp {
             try {
                 if (isRecorded() || read()) {
                     trouble = null;
+                    problems.ended("replay", "Replay at startup has finished");
                     return true;
                 }
             } catch (IOException | TimeoutException | SQLException | RuntimeException e) {
                 String reason = "cannot catch up with the journal: " + e.getMessage();
-                if (!reason.equals(trouble)) {
-                    log.warn("Replay at startup failed and will be retried: {}", reason);
-                }
+                problems.occurred("replay", "Replay at startup failed and will be retried: " + reason);
                 trouble = reason;
                 Waits.happens(stopping, backoff.next());
             }
