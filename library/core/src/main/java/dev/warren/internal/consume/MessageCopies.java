@@ -107,7 +107,7 @@ final class MessageCopies {
     }
 
     private static Message withStackTrace(Message copy, String stackTrace) {
-        var properties = MessageSize.fitting(Headers.with(copy.properties(), FailedMessages.STACK_TRACE, stackTrace));
+        var properties = Headers.with(copy.properties(), FailedMessages.STACK_TRACE, stackTrace);
         return new Message(copy.id(), copy.exchange(), copy.routingKey(), properties, copy.body());
     }
 

@@ -34,6 +34,7 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.effects.Dependency;
 import dev.warren.messaging.effects.EffectRunner;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
@@ -41,7 +42,6 @@ import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.replay.CatchUp;
-import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
@@ -172,11 +172,15 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 // Not a copy of a consumed event, and not one with personal data.
                 message -> message.exchange().equals(participant.exchange(message.routingKey()))
                         && participant.isJournalled(message.routingKey(), contract.privacy()),
-                (message, reason) -> FailedMessages.unpublishable(
-                        participant, message, reason, machine.clock().instant()),
                 configuration.outbox(),
                 machine.tracing());
-        sweep = new OutboxSweep(database.transactions(), database.outbox(), relay, configuration.outbox());
+        sweep = new OutboxSweep(
+                database.transactions(),
+                database.outbox(),
+                relay,
+                configuration.outbox(),
+                (transaction, id, reason, now) ->
+                        DeadLetters.park(transaction, participant, contract.privacy(), id, reason, now));
         sweeping = Waits.thread("outbox-sweep", () -> sweep.run(machine));
         deliveries = new Deliveries(
                 database.contextOf(participant, machine, sweep),

@@ -94,7 +94,12 @@ public final class MessageSize {
         }
     }
 
-    /** The same properties, if they fit; otherwise with the largest headers cut or left out, and a header that names them. */
+    /**
+     * The same properties, if they fit; otherwise with the largest headers cut or left out, and a header that names them.
+     *
+     * @deprecated A message whose headers do not fit is parked whole.
+     */
+    @Deprecated
     public static BasicProperties fitting(BasicProperties properties) {
         var headers = new HashMap<>(Headers.of(properties));
         int excess = size(headers) - LARGEST_PROPERTIES;

@@ -90,7 +90,8 @@ public final class Relay extends Outgoing implements AutoCloseable {
         this.publisher = Waits.thread("relay", this::run);
     }
 
-    /** The sweep moves a message that the broker cannot take to the dead letters, so {@code parked} is not called. */
+    /** @deprecated The sweep moves unpublishable messages to the dead letters, so {@code parked} is not called. */
+    @Deprecated
     public Relay(
             Link link,
             Predicate<Message> journalled,

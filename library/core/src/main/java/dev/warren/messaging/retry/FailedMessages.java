@@ -230,7 +230,10 @@ public final class FailedMessages {
     /**
      * A message of ours that no broker takes, as a dead letter that is small enough: under the same id, so that the row in the outbox goes with
      * it. Empty if it is one already.
+     *
+     * @deprecated It cuts the message. The sweep moves such a row to the dead-letter table whole.
      */
+    @Deprecated
     public static Optional<Message> unpublishable(
             Participant participant, Message message, String reason, Instant now) {
         boolean parked = message.routingKey().equals(participant.deadQueue())
