@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.internal.health.Unfinished;
 import dev.warren.RepeatPlanner.Plan;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;

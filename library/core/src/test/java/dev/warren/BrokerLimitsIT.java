@@ -68,7 +68,8 @@ class BrokerLimitsIT {
     @BeforeEach
     void create_a_vhost() throws Exception {
         shop = new Workshop();
-        var vhost = new TestVhost("test-" + UUID.randomUUID(), new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true));
+        var vhost = new TestVhost(
+                "test-" + UUID.randomUUID(), new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true));
         node.admin().createVhost(vhost.name());
         broker.setUri(vhost.amqpUri());
     }
@@ -82,7 +83,10 @@ class BrokerLimitsIT {
     void a_large_event_is_parked_whole_and_is_redriven_to_its_exchange_ahead_of_its_successor() throws Exception {
         Warren warren = shop.start(service()
                 .publishes(Drawing.class)
-                .on(Drawing.class, (it, transaction) -> Workshop.store(transaction, "drawing " + it.content().length()))
+                .on(
+                        Drawing.class,
+                        (it, transaction) -> Workshop.store(
+                                transaction, "drawing " + it.content().length()))
                 .on(Step.class, (it, transaction) -> Workshop.store(transaction, "step")));
         try (var connection = broker.newConnection()) {
             var channel = connection.createChannel();
@@ -110,14 +114,18 @@ class BrokerLimitsIT {
                 warren.close();
                 Warren restarted = shop.start(service()
                         .publishes(Drawing.class)
-                        .on(Drawing.class, (it, transaction) -> Workshop.store(transaction, "drawing " + it.content().length()))
+                        .on(
+                                Drawing.class,
+                                (it, transaction) -> Workshop.store(
+                                        transaction, "drawing " + it.content().length()))
                         .on(Step.class, (it, transaction) -> Workshop.store(transaction, "step")));
                 assertThat(redriveAll(restarted).status()).isEqualTo(Redrive.Status.DONE);
             } finally {
                 limitMessagesTo(LIMIT);
             }
 
-            await().untilAsserted(() -> assertThat(shop.done()).containsExactly("unrelated", "drawing " + LIMIT, "step"));
+            await().untilAsserted(
+                            () -> assertThat(shop.done()).containsExactly("unrelated", "drawing " + LIMIT, "step"));
             var received = channel.basicGet(neighbour, true);
             assertThat(received.getBody()).hasSize((int) letter.bodySize());
             assertThat(received.getProps().getHeaders().keySet()).noneMatch(name -> name.startsWith("warren-"));
@@ -150,7 +158,8 @@ class BrokerLimitsIT {
     }
 
     @Test
-    void a_copy_whose_failure_headers_exceed_the_frame_is_parked_whole_and_is_redriven_to_its_handler() throws Exception {
+    void a_copy_whose_failure_headers_exceed_the_frame_is_parked_whole_and_is_redriven_to_its_handler()
+            throws Exception {
         broker.setRequestedFrameMax(8192);
         var fails = new AtomicBoolean(true);
         Warren warren = shop.start(shop.service().broker(broker).on(Job.class, (job, transaction) -> {
@@ -177,7 +186,8 @@ class BrokerLimitsIT {
 
     @Test
     @SuppressWarnings("deprecation") // writes the dead letter as older releases do
-    void an_event_that_an_older_release_has_cut_is_redriven_only_with_a_new_body_and_to_its_exchange() throws Exception {
+    void an_event_that_an_older_release_has_cut_is_redriven_only_with_a_new_body_and_to_its_exchange()
+            throws Exception {
         Warren warren = shop.start(service());
         var participant = new Participant("workshop", "workshop", Set.of());
         insert(FailedMessages.unpublishable(participant, message(new byte[LIMIT + 1]), "too large", Instant.now())
@@ -185,7 +195,8 @@ class BrokerLimitsIT {
         DeadLetter cut = shop.awaitDeadLetters(1).getFirst();
         var letters = warren.deadLetters();
 
-        DeadLetter edited = letters.edit(cut.id(), edit(cut, cut.body(), Collections.singletonMap(MessageSize.WHOLE_BODY, null)), "test");
+        DeadLetter edited = letters.edit(
+                cut.id(), edit(cut, cut.body(), Collections.singletonMap(MessageSize.WHOLE_BODY, null)), "test");
         assertThatThrownBy(() -> letters.redrive(cut.id(), true, "test"))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("holds only the first");
@@ -213,13 +224,17 @@ class BrokerLimitsIT {
             channel.queueBind(neighbour, "workshop.events", "workshop.job.v1");
             control("set_vm_memory_high_watermark", "0");
             try {
-                shop.publish(IntStream.range(0, 60).mapToObj(it -> new Job(it + " ".repeat(LIMIT - 100))).toArray());
-                await().during(Duration.ofSeconds(13)).until(() -> warren.health().get("broker").toString().startsWith("blocked"));
+                shop.publish(IntStream.range(0, 60)
+                        .mapToObj(it -> new Job(it + " ".repeat(LIMIT - 100)))
+                        .toArray());
+                await().during(Duration.ofSeconds(13))
+                        .until(() -> warren.health().get("broker").toString().startsWith("blocked"));
             } finally {
                 control("set_vm_memory_high_watermark", "0.6");
             }
 
-            await().until(() -> shop.done().size() == 60 && shop.texts("select id from outbox").isEmpty());
+            await().until(() -> shop.done().size() == 60
+                    && shop.texts("select id from outbox").isEmpty());
             assertThat(channel.messageCount(neighbour)).isEqualTo(60);
         }
     }
@@ -227,7 +242,10 @@ class BrokerLimitsIT {
     private WarrenBuilder service() {
         return shop.service()
                 .broker(broker)
-                .on(Job.class, (job, transaction) -> Workshop.store(transaction, job.name().strip()));
+                .on(
+                        Job.class,
+                        (job, transaction) ->
+                                Workshop.store(transaction, job.name().strip()));
     }
 
     private static Redrive redriveAll(Warren warren) throws Exception {
@@ -236,12 +254,16 @@ class BrokerLimitsIT {
     }
 
     private static Edit edit(DeadLetter letter, byte[] body, Map<String, String> headers) {
-        return new Edit(letter.version(), Optional.of(body), Optional.empty(), Optional.empty(), Optional.empty(), headers);
+        return new Edit(
+                letter.version(), Optional.of(body), Optional.empty(), Optional.empty(), Optional.empty(), headers);
     }
 
     private static Message message(byte[] body) {
         UUID id = UUID.randomUUID();
-        var properties = new BasicProperties.Builder().messageId(id.toString()).type("workshop.note.v1").build();
+        var properties = new BasicProperties.Builder()
+                .messageId(id.toString())
+                .type("workshop.note.v1")
+                .build();
         return new Message(id, "workshop.events", "workshop.note.v1", properties, body);
     }
 
@@ -253,13 +275,19 @@ class BrokerLimitsIT {
     }
 
     private BasicProperties storedProperties() throws Exception {
-        return Sql.select(shop.database, "select properties from dead_letters", row -> WireProperties.read(row.bytes("properties")))
+        return Sql.select(
+                        shop.database,
+                        "select properties from dead_letters",
+                        row -> WireProperties.read(row.bytes("properties")))
                 .getFirst();
     }
 
     /** RabbitMQ 3 reads the first of these settings, and RabbitMQ 4 the second. */
     private static void limitMessagesTo(int bytes) {
-        control("eval", "application:set_env(rabbit, max_message_size, %1$s), persistent_term:put(max_message_size, %1$s).".formatted(bytes));
+        control(
+                "eval",
+                "application:set_env(rabbit, max_message_size, %1$s), persistent_term:put(max_message_size, %1$s)."
+                        .formatted(bytes));
     }
 
     private static void control(String... words) {

@@ -59,7 +59,9 @@ class RefusedEventsIT {
         channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
         Warren first = start();
 
-        shop.publish(IntStream.range(0, EVENTS).mapToObj(it -> new Invoice("no. " + it)).toArray());
+        shop.publish(IntStream.range(0, EVENTS)
+                .mapToObj(it -> new Invoice("no. " + it))
+                .toArray());
         await().until(() -> channel.messageCount("audit") >= EVENTS);
         awaitAllPostponed();
         first.close();
@@ -91,7 +93,8 @@ class RefusedEventsIT {
         awaitAllPostponed();
 
         channel.exchangeDeclare("billing", "direct");
-        await().until(() -> shop.meters.get("warren.messages.returned").functionCounter().count() > 0);
+        await().until(() ->
+                shop.meters.get("warren.messages.returned").functionCounter().count() > 0);
         bind("ledger", Map.of());
 
         await().until(() -> channel.messageCount("ledger") == 3);
@@ -106,7 +109,8 @@ class RefusedEventsIT {
     }
 
     private void awaitAllPostponed() {
-        await().until(() -> shop.texts("select id from outbox where claimed_at <= said_at").isEmpty());
+        await().until(() ->
+                shop.texts("select id from outbox where claimed_at <= said_at").isEmpty());
     }
 
     private void bind(String queue, Map<String, Object> arguments) throws Exception {

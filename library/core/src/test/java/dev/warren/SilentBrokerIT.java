@@ -103,7 +103,10 @@ class SilentBrokerIT {
         Tls.markConfigured(factory, true);
         shop.start(shop.service()
                 .broker(factory)
-                .on(Job.class, (job, transaction) -> Workshop.store(transaction, job.name().strip())));
+                .on(
+                        Job.class,
+                        (job, transaction) ->
+                                Workshop.store(transaction, job.name().strip())));
         proxy.stall();
         shop.publish(IntStream.range(0, EVENTS)
                 .mapToObj(number -> new Job(number + " ".repeat(700_000)))

@@ -76,7 +76,11 @@ public final class OutboxSweep {
     }
 
     public OutboxSweep(
-            Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings, Parking parking) {
+            Transactions transactions,
+            Outbox outbox,
+            Outgoing outgoing,
+            OutboxConfiguration settings,
+            Parking parking) {
         this.parking = parking;
         this.transactions = transactions;
         this.outbox = outbox;

@@ -92,7 +92,8 @@ final class DeadLetterRows {
      * That release refuses a dead letter that states the size of its whole body. {@link #whole} removes the header.
      */
     private byte[] stored(DeadLetter letter, BasicProperties properties, byte[] body) {
-        boolean isGuarded = unpublished.includes(letter) && MessageSize.wholeBody(properties).isEmpty();
+        boolean isGuarded = unpublished.includes(letter)
+                && MessageSize.wholeBody(properties).isEmpty();
         return WireProperties.write(isGuarded ? MessageSize.firstPartOf(body.length, properties) : properties);
     }
 
@@ -208,7 +209,8 @@ final class DeadLetterRows {
     private static DeadLetter whole(Row row) throws SQLException {
         var properties = WireProperties.read(row.bytes("properties"));
         boolean isGuarded = MessageSize.wholeBody(properties).equals(Optional.of(row.number("size")));
-        return letter(row, isGuarded ? UnpublishedEvents.without(properties, List.of(MessageSize.WHOLE_BODY)) : properties);
+        return letter(
+                row, isGuarded ? UnpublishedEvents.without(properties, List.of(MessageSize.WHOLE_BODY)) : properties);
     }
 
     private static DeadLetter listed(Row row) throws SQLException {

@@ -136,7 +136,8 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Moves a message that the broker cannot take from the outbox to the dead letters, whole. Called by Warren. */
     @API(status = INTERNAL)
-    public static void park(Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
+    public static void park(
+            Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)
             throws SQLException {
         var erasures = new Erasures(privacy);
         erasures.holdOff(transaction);
@@ -149,7 +150,12 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     private static void store(
-            Connection transaction, DeadLetterRows rows, Erasures erasures, DeadLetter letter, boolean mayBeRepeat, Instant now)
+            Connection transaction,
+            DeadLetterRows rows,
+            Erasures erasures,
+            DeadLetter letter,
+            boolean mayBeRepeat,
+            Instant now)
             throws SQLException {
         byte[] properties = WireProperties.write(letter.properties());
         if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
@@ -369,7 +375,9 @@ public final class DeadLetters implements AutoCloseable {
             if (MessageSize.wholeBody(letter.properties()).isPresent()) {
                 return Optional.of("the body is truncated and must be edited first");
             }
-            return !force && !unpublished.includes(letter) && letter.firstFailedAt().isBefore(now().minus(settings.inboxKeeps()))
+            return !force
+                            && !unpublished.includes(letter)
+                            && letter.firstFailedAt().isBefore(now().minus(settings.inboxKeeps()))
                     ? Optional.of("older than the inbox's retention period, so a redrive requires force")
                     : Optional.empty();
         });
@@ -410,7 +418,10 @@ public final class DeadLetters implements AutoCloseable {
 
     private Message redriven(DeadLetter letter) {
         var recipient = Recipient.of(participant, letter.handler());
-        var properties = Headers.with(recipient.address(UnpublishedEvents.withoutFailure(letter.properties())), FailedMessages.REDRIVEN, true)
+        var properties = Headers.with(
+                        recipient.address(UnpublishedEvents.withoutFailure(letter.properties())),
+                        FailedMessages.REDRIVEN,
+                        true)
                 .builder()
                 .deliveryMode(2)
                 .build();

@@ -47,7 +47,8 @@ public record Edit(
         type.ifPresent(name -> after.put("cloudEvents:type", name));
         // What becomes null is removed.
         headers.forEach((name, value) -> after.compute(name, (same, old) -> value));
-        KEPT.forEach(name -> after.compute(name, (same, edited) -> Headers.of(before).get(name)));
+        KEPT.forEach(
+                name -> after.compute(name, (same, edited) -> Headers.of(before).get(name)));
         if (body.isPresent() && !Arrays.equals(body.get(), letter.body())) {
             after.remove(MessageSize.WHOLE_BODY);
         }

@@ -177,7 +177,8 @@ public class Outbox {
     /** Sets the claim of each row to its delay from now, rounded up to seconds. */
     public void postpone(Connection transaction, Map<UUID, Duration> delays, Instant now) throws SQLException {
         var bySeconds = delays.entrySet().stream()
-                .collect(groupingBy(it -> Math.ceilDiv(it.getValue().toMillis(), 1000), mapping(Map.Entry::getKey, toList())));
+                .collect(groupingBy(
+                        it -> Math.ceilDiv(it.getValue().toMillis(), 1000), mapping(Map.Entry::getKey, toList())));
         for (var rows : bySeconds.entrySet()) {
             Sql.defer(transaction, POSTPONE, now.plusSeconds(rows.getKey()), Sql.ids(rows.getValue()));
         }
@@ -185,13 +186,17 @@ public class Outbox {
 
     /** Deletes a row and returns its whole message. Returns empty if another instance was first. */
     public Optional<Message> remove(Connection transaction, UUID id) throws SQLException {
-        String remove = "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body";
-        return Sql.selectBytes(transaction, remove, 0, row -> message(row, properties(row)), id).stream().findFirst();
+        String remove =
+                "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body";
+        return Sql.selectBytes(transaction, remove, 0, row -> message(row, properties(row)), id).stream()
+                .findFirst();
     }
 
     /** Returns the age of a claimed message that may have been published before, and empty for any other. */
     static Optional<Duration> waited(Message message) {
-        return Headers.of(message.properties()).get(WAITED) instanceof Long millis ? Optional.of(Duration.ofMillis(Math.clamp(millis, 0, Integer.MAX_VALUE))) : Optional.empty();
+        return Headers.of(message.properties()).get(WAITED) instanceof Long millis
+                ? Optional.of(Duration.ofMillis(Math.clamp(millis, 0, Integer.MAX_VALUE)))
+                : Optional.empty();
     }
 
     /** Returns the size of the stored body, which a claimed message does not hold if it is above the limit. */
@@ -239,7 +244,10 @@ public class Outbox {
         if (row.number("size") > MessageSize.LARGEST_BODY) {
             properties = Headers.with(properties, UNREAD_BODY, row.number("size"));
         } else if (row.columns().getBoolean("is_repeat")) {
-            properties = Headers.with(properties, WAITED, Duration.between(row.time("said_at"), now).toMillis());
+            properties = Headers.with(
+                    properties,
+                    WAITED,
+                    Duration.between(row.time("said_at"), now).toMillis());
         }
         return message(row, properties);
     }

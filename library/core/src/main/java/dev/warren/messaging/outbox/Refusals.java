@@ -125,7 +125,8 @@ final class Refusals implements Flight.Landing {
         Destination destination = limited(message);
         boolean hasRoom = isRefused(destination)
                 || limits.values().stream()
-                                .filter(it -> it.isRefused && it.destination.exchange().equals(message.exchange()))
+                                .filter(it -> it.isRefused
+                                        && it.destination.exchange().equals(message.exchange()))
                                 .count()
                         < MOST_KEYS;
         return hasRoom ? destination : Destination.exchangeOf(message);
@@ -151,7 +152,9 @@ final class Refusals implements Flight.Landing {
         leave(message);
         if (!isPaused(limit) && limit.inFlight == 0) {
             limit.isRefused = false;
-            problems.ended(limit.destination.toString(), "The broker accepts messages for %s again".formatted(limit.destination));
+            problems.ended(
+                    limit.destination.toString(),
+                    "The broker accepts messages for %s again".formatted(limit.destination));
         }
     }
 

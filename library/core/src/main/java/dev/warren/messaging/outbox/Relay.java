@@ -180,7 +180,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
             while (careful ? doubtful > 0 : !closing.isDone() || hasWaiting()) {
                 publishNext();
                 // An open channel proves little: it has to outlast the wait for a confirm.
-                if (System.nanoTime() - openedAt > settings.confirmTimeout().plus(STEADY).toNanos() && !link.isBlocked()) {
+                if (System.nanoTime() - openedAt
+                                > settings.confirmTimeout().plus(STEADY).toNanos()
+                        && !link.isBlocked()) {
                     problems.ended("relay", "The outbox relay is publishing again");
                 }
             }
@@ -218,7 +220,8 @@ public final class Relay extends Outgoing implements AutoCloseable {
         channel.addConfirmListener(flight);
         channel.addReturnListener(back -> {
             returned.incrementAndGet();
-            flight.returned(String.valueOf(back.getProperties().getMessageId()), back.getExchange(), back.getRoutingKey());
+            flight.returned(
+                    String.valueOf(back.getProperties().getMessageId()), back.getExchange(), back.getRoutingKey());
         });
         return new Lane(channel, flight);
     }
@@ -290,7 +293,8 @@ public final class Relay extends Outgoing implements AutoCloseable {
         // The last of many sends them all.
         Connections.gather(lane.channel().getConnection(), hasWaiting());
         try {
-            lane.channel().basicPublish(sent.exchange(), sent.routingKey(), true, Outbox.storedProperties(sent), sent.body());
+            lane.channel()
+                    .basicPublish(sent.exchange(), sent.routingKey(), true, Outbox.storedProperties(sent), sent.body());
         } catch (IllegalArgumentException e) {
             // The client has counted a number that the broker never saw, so later confirms would not match.
             lane.flight().withdraw(number);

@@ -44,8 +44,10 @@ class FlightTest {
     @Test
     void a_return_concerns_only_the_copy_for_its_own_routing_key() throws Exception {
         publish(1, "shared");
-        var properties = new BasicProperties.Builder().messageId("shared").appId("2").build();
-        flight.add(2, new Message(UUID.randomUUID(), "exchange", "unbound", properties, new byte[0]), Span.getInvalid());
+        var properties =
+                new BasicProperties.Builder().messageId("shared").appId("2").build();
+        flight.add(
+                2, new Message(UUID.randomUUID(), "exchange", "unbound", properties, new byte[0]), Span.getInvalid());
 
         flight.returned("shared", "exchange", "unbound");
         flight.handleAck(2, true);

@@ -67,7 +67,9 @@ class OutboxIT {
                 var service = tables.database.getConnection()) {
             outbox.insert(service, List.of(refused), published);
             outbox.insertUntil(service, message(0), now.plusSeconds(3600), AGE);
-            assertThat(outbox.claim(service, now, AGE, 10, 0)).map(Outbox::waited).containsExactly(Optional.empty());
+            assertThat(outbox.claim(service, now, AGE, 10, 0))
+                    .map(Outbox::waited)
+                    .containsExactly(Optional.empty());
 
             outbox.postpone(service, Map.of(refused.id(), Duration.ofSeconds(40)), now);
 

@@ -98,7 +98,10 @@ class RefusalsTest {
         IntStream.range(0, 1000).forEach(key -> refusals.landed(fresh("key " + key), false));
         now = CLAIM_AGE;
 
-        assertThat(publish(IntStream.range(0, 1000).mapToObj(key -> repeat("key " + key)).toList())).hasSize(11);
+        assertThat(publish(IntStream.range(0, 1000)
+                        .mapToObj(key -> repeat("key " + key))
+                        .toList()))
+                .hasSize(11);
     }
 
     @Test
