@@ -531,7 +531,11 @@ public final class WarrenBuilder {
      * user's password. The virtual host must exist.
      */
     public String definitions(String vhost) {
-        return Definitions.of(vhost, participant(), contract(), engine.read(TopologySettings.class).journal());
+        return Definitions.of(
+                vhost,
+                participant(),
+                contract(),
+                engine.read(TopologySettings.class).journal());
     }
 
     /** Returns the description of the service from which its exchanges, queues and bindings are derived. */

@@ -234,8 +234,7 @@ class BrokerCheckIT {
 
     @Test
     void queues_without_arguments_are_listed_once_their_policy_loses() throws Exception {
-        var definitions = new ObjectMapper()
-                .readTree(service().definitions(vhost));
+        var definitions = new ObjectMapper().readTree(service().definitions(vhost));
         definitions.path("queues").forEach(it -> it.withObject("arguments").retain("x-queue-type"));
         importWithoutUser(definitions);
         assertThat(service().check()).isEmpty();
@@ -257,7 +256,9 @@ class BrokerCheckIT {
         policy("policies", "impatient", "^workshop\\.events$", 5, Map.of("consumer-timeout", 120_000));
 
         assertThat(service().check()).isEmpty();
-        assertThat(service().set("messaging.handlers.timeout", Duration.ofMinutes(3)).check())
+        assertThat(service()
+                        .set("messaging.handlers.timeout", Duration.ofMinutes(3))
+                        .check())
                 .singleElement()
                 .asString()
                 .contains("CONSUMER_TIMEOUT", "120000", "180000");
@@ -322,8 +323,7 @@ class BrokerCheckIT {
     }
 
     private JsonNode importDefinitions() throws Exception {
-        var definitions = new ObjectMapper()
-                .readTree(service().definitions(vhost));
+        var definitions = new ObjectMapper().readTree(service().definitions(vhost));
         importWithoutUser(definitions);
         return definitions;
     }

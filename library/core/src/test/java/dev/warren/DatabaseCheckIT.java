@@ -12,6 +12,7 @@ import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -150,7 +151,8 @@ class DatabaseCheckIT {
 
     @Test
     void tables_that_the_role_could_not_use_after_the_migration_are_listed() throws Exception {
-        String problem = migratedByOwner().set("messaging.schema", "warren").check().getFirst();
+        String problem =
+                migratedByOwner().set("messaging.schema", "warren").check().getFirst();
 
         assertThat(problem).contains("DATABASE_PRIVILEGE", "alter default privileges");
     }
@@ -159,7 +161,9 @@ class DatabaseCheckIT {
     void a_wrong_password_for_migrations_is_listed() throws Exception {
         pool.setConnectionTimeout(2_000);
 
-        assertThat(migratedByOwner().set("messaging.migrations.password", "wrong").check())
+        assertThat(migratedByOwner()
+                        .set("messaging.migrations.password", "wrong")
+                        .check())
                 .singleElement()
                 .asString()
                 .contains("PENDING_MIGRATIONS", "password authentication failed");
@@ -199,7 +203,8 @@ class DatabaseCheckIT {
     @Test
     void a_pool_that_is_too_small_for_the_handlers_is_listed() throws Exception {
         createTables();
-        var service = service().handler("wide", Job.class, it -> it.concurrency(4).transactional((job, tx) -> {}));
+        var service =
+                service().handler("wide", Job.class, it -> it.concurrency(4).transactional((job, tx) -> {}));
 
         assertThat(service.check()).singleElement().asString().contains("POOL_TOO_SMALL", "need 5", "may use 3");
         assertThat(service.set("messaging.handlers.connections", 5).check())
@@ -236,6 +241,18 @@ class DatabaseCheckIT {
             assertThat(service().check()).isEmpty();
             assertThat(service().database(named).check())
                     .anyMatch(it -> it.startsWith("TRANSACTION_POOLER") && it.contains("prepareThreshold=0"));
+        }
+    }
+
+    @Test
+    void a_pooler_in_session_mode_needs_no_setting() throws Exception {
+        createTables();
+        try (var pooler = LocalPgBouncer.inFrontOf(database)) {
+            pooler.switchToSessionMode(
+                    URI.create(database.jdbcUrl().replace("jdbc:", "")).getPort());
+            pool.setJdbcUrl(pooler.jdbcUrl(database.name()).replace("?prepareThreshold=0", ""));
+
+            assertThat(service().check()).isEmpty();
         }
     }
 

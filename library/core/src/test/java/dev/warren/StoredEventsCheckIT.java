@@ -119,7 +119,8 @@ class StoredEventsCheckIT {
         var warren = workshop.start(build().publishes(Job.class, Note.class));
         workshop.publish(new Job("oldest"));
         warren.awaitIdle(Await.LIMIT);
-        workshop.publish(IntStream.range(0, 4_100).mapToObj(i -> new Note("" + i)).toArray());
+        workshop.publish(
+                IntStream.range(0, 4_100).mapToObj(i -> new Note("" + i)).toArray());
         warren.awaitIdle(Await.LIMIT);
         workshop.publish(new Job("newest"));
         warren.awaitIdle(Await.LIMIT);
@@ -127,7 +128,8 @@ class StoredEventsCheckIT {
         assertThat(nextBuild().check())
                 .satisfiesExactly(
                         it -> assertThat(it).matches("SAMPLED: only \\d+ entries of the journal were decoded"),
-                        it -> assertThat(it).startsWith("UNREADABLE_EVENTS: 2 of the journal entries of type workshop.job"));
+                        it -> assertThat(it)
+                                .startsWith("UNREADABLE_EVENTS: 2 of the journal entries of type workshop.job"));
     }
 
     @Test

@@ -41,10 +41,21 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     @Override
     public void onApplicationEvent(StartupEvent event) {
         boolean enabled = isEnabled();
-        var service = Warren.service(name(enabled));
+        try {
+            var service = describe(enabled, enabled);
+            context.getBean(Backend.class).start(service);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Startup was interrupted before Warren's tables were up to date", e);
+        }
+    }
+
+    /** @param connects whether to set the application's database and broker */
+    WarrenBuilder describe(boolean needsName, boolean connects) {
+        var service = Warren.service(name(needsName));
         AnnotatedListener.addAll(context.getBean(ListenerMethods.class).all(), service);
         applySettings(service);
-        if (enabled) {
+        if (connects) {
             connect(service);
         }
         var backend = context.getBean(Backend.class);
@@ -59,12 +70,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
         context.getBeansOfType(ConsumeInterceptor.class).forEach(service::consumeInterceptor);
         context.getBeansOfType(PublishInterceptor.class).forEach(service::publishInterceptor);
         context.getBeansOfType(WarrenCustomizer.class).forEach(it -> it.customize(service));
-        try {
-            backend.start(service);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Startup was interrupted before Warren's tables were up to date", e);
-        }
+        return service;
     }
 
     private boolean isEnabled() {

@@ -140,6 +140,17 @@ final class RecordingBackend implements Backend {
         return described.checkSagas(database);
     }
 
+    List<String> check(WarrenCustomizer target) throws InterruptedException {
+        if (isSlice) {
+            throw new IllegalStateException("A deployment can be checked only in the complete application."
+                    + " Use a @SpringBootTest with warren.enabled=false, not a test slice");
+        }
+        // A new builder, because delivering events in a test changes the other one.
+        var builder = application.describe("", () -> {});
+        target.customize(builder);
+        return builder.check();
+    }
+
     private void requireReady(String task) {
         if (transactions != null) {
             transactions.requireCurrent(task);

@@ -74,6 +74,17 @@ public final class WarrenTester {
         return backend.checkSagas(database);
     }
 
+    /**
+     * Checks the application against the database and the broker to deploy to, and changes nothing there. See
+     * {@link dev.warren.WarrenBuilder#check} for what it checks, how long it blocks and what it returns.
+     *
+     * @param target sets the database and the broker on a new builder, to which the application's listeners, sagas,
+     *     properties and customizers have been applied
+     */
+    public List<String> check(WarrenCustomizer target) throws InterruptedException {
+        return backend.check(target);
+    }
+
     /** Forgets the events and sagas that were recorded so far. */
     public void clear() {
         backend.events.clear();

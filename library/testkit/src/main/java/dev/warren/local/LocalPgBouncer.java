@@ -34,7 +34,7 @@ public final class LocalPgBouncer implements AutoCloseable {
             unix_socket_dir =
             auth_type = plain
             auth_file = %s
-            pool_mode = transaction
+            pool_mode = %s
             max_client_conn = 500
             ignore_startup_parameters = extra_float_digits
             server_login_retry = 1
@@ -46,6 +46,7 @@ public final class LocalPgBouncer implements AutoCloseable {
     private final Path folder = TestFolders.create("pgbouncer");
     private final int port = Ports.anyFree();
     private final Process process;
+    private String mode = "transaction";
 
     private LocalPgBouncer(Path program, int serverPort, List<DatabaseRole> roles) {
         PrivateFile.write(
@@ -121,6 +122,12 @@ public final class LocalPgBouncer implements AutoCloseable {
         }
     }
 
+    /** Gives each client that connects afterwards a session of its own on that server. */
+    public synchronized void switchToSessionMode(int serverPort) {
+        mode = "session";
+        switchTo(serverPort);
+    }
+
     public Path log() {
         return folder.resolve("pgbouncer.log");
     }
@@ -140,7 +147,7 @@ public final class LocalPgBouncer implements AutoCloseable {
 
     private Path writeSettings(int serverPort) {
         Path file = folder.resolve("pgbouncer.ini");
-        PrivateFile.write(file, SETTINGS.formatted(serverPort, port, folder.resolve("users")));
+        PrivateFile.write(file, SETTINGS.formatted(serverPort, port, folder.resolve("users"), mode));
         return file;
     }
 

@@ -31,10 +31,11 @@ record DatabaseCheck(Deployment deployment) {
         try (var borrowed = BorrowedConnection.forReading(deployment.database())) {
             String product = borrowed.connection().getMetaData().getDatabaseProductName();
             if (!"PostgreSQL".equals(product)) {
-            findings.add(
-                    "NOT_POSTGRESQL",
-                    "the database must be PostgreSQL but was %s. Use a data source for PostgreSQL".formatted(product));
-}
+                findings.add(
+                        "NOT_POSTGRESQL",
+                        "the database must be PostgreSQL but was %s. Use a data source for PostgreSQL"
+                                .formatted(product));
+            }
         } catch (SQLException | RuntimeException e) {
             findings.add(
                     "DATABASE_UNAVAILABLE",
@@ -44,7 +45,7 @@ record DatabaseCheck(Deployment deployment) {
     }
 
     void settings(Findings findings) throws SQLException {
-        boolean hasPooler = ReadOnly.run(deployment.database(), transaction -> {
+        boolean hasPooler = RolledBack.run(deployment.database(), transaction -> {
             boolean pooled = Pooler.mayServe(transaction);
             Sql.select(transaction, SETTINGS, row -> report(row, pooled, findings));
             return pooled;

@@ -60,7 +60,9 @@ final class Decoder {
             type = Objects.requireNonNullElse(UnknownTypes.typeOf(delivery), type);
             if (!types.contains(type)) {
                 if (expected != Expected.SOME) {
-                    fail(type, "this build does not " + (expected == Expected.CONSUMED ? "consume" : "declare") + " it");
+                    fail(
+                            type,
+                            "this build does not " + (expected == Expected.CONSUMED ? "consume" : "declare") + " it");
                 }
             } else if (isOwnPlainJson(type, properties)) {
                 var unused = deployment.contract().read().apply(type, body);
@@ -87,7 +89,9 @@ final class Decoder {
     /** An exception's message can quote the event, which may be personal, so this names only its class and the field. */
     private static String reason(Throwable e) {
         String field = Failures.causes(e).stream()
-                .flatMap(it -> it instanceof JsonMappingException json ? json.getPath().stream().limit(1) : null)
+                .flatMap(it -> it instanceof JsonMappingException json
+                        ? json.getPath().stream().limit(1)
+                        : null)
                 .map(it -> " in the field " + it.getFieldName())
                 .limit(1)
                 .collect(Collectors.joining());

@@ -35,14 +35,17 @@ public final class DeploymentCheck {
     private void database(Sql.Work<List<String>> sagas) throws InterruptedException {
         var database = new DatabaseCheck(deployment);
         if (!findings.run("the connection to the database", timeout, database::connection)) {
-            findings.notChecked("the database, its pool and the stored sagas and events", "there is no connection");
+            findings.notChecked(
+                    "the database, its pool and the stored sagas and events", "there is no connection to PostgreSQL");
             return;
         }
         findings.run("the database's settings", timeout, database::settings);
         findings.run("the pool", timeout, database::pool);
         findings.run("the tables and migrations", timeout, it -> new TableCheck(deployment, it).run());
-        findings.run("the stored sagas", timeout, it -> ReadOnly.run(deployment.database(), sagas)
-                .forEach(problem -> it.add("STORED_SAGAS", problem)));
+        findings.run(
+                "the stored sagas",
+                timeout,
+                it -> RolledBack.run(deployment.database(), sagas).forEach(problem -> it.add("STORED_SAGAS", problem)));
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }

@@ -45,7 +45,8 @@ final class JournalSample {
         if (!reachesEnd(new Start.First(), AT_EACH_END)) {
             boolean ended = reachesEnd(new Start.Tail(AT_EACH_END), Long.MAX_VALUE);
             if (hasSkipped || !ended) {
-                findings.add(Findings.SAMPLED, "only %s entries of the journal were decoded".formatted(decoder.count()));
+                findings.add(
+                        Findings.SAMPLED, "only %s entries of the journal were decoded".formatted(decoder.count()));
             }
         }
         decoder.report("journal entries", findings);

@@ -36,7 +36,8 @@ record LimitCheck(Deployment deployment, ManagementApi api) {
 
     void ofUser(Findings findings) throws IOException, InterruptedException {
         String user = deployment.broker().getUsername();
-        JsonNode limits = api.get("user-limits/" + ManagementApi.encoded(user)).path(0).path("value");
+        JsonNode limits =
+                api.get("user-limits/" + ManagementApi.encoded(user)).path(0).path("value");
         Participant service = deployment.service();
         int channels = service.queues().size() + service.routes().queues().size() + OTHER_CHANNELS;
         require("user " + user, limits, "max-connections", connections(), findings);

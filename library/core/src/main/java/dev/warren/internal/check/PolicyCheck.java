@@ -42,7 +42,8 @@ final class PolicyCheck {
         JsonNode policies = api.get(api.inVhost("policies"));
         JsonNode operatorPolicies = api.get(api.inVhost("operator-policies"));
         JsonNode overview = api.get("overview?columns=rabbitmq_version");
-        var check = new PolicyCheck(deployment, overview.path("rabbitmq_version").asText());
+        var check =
+                new PolicyCheck(deployment, overview.path("rabbitmq_version").asText());
         var queues = new TreeSet<>(topology.queues());
         queues.addAll(deployment.service().routes().queues());
         for (String queue : queues) {
@@ -115,7 +116,8 @@ final class PolicyCheck {
     private static void retryQueue(QueueSettings queue, JsonNode expected, List<Problem> problems) {
         boolean returns = queue.lowest("message-ttl").isPresent();
         for (String key : List.of("dead-letter-exchange", "dead-letter-routing-key")) {
-            returns &= queue.all(key).stream().limit(1).anyMatch(it -> it.value().equals(expected.path("x-" + key)));
+            returns &=
+                    queue.all(key).stream().limit(1).anyMatch(it -> it.value().equals(expected.path("x-" + key)));
         }
         if (!returns) {
             problems.add(new Problem(
@@ -137,7 +139,8 @@ final class PolicyCheck {
         limits.stream()
                 .filter(it -> it.value().asLong() < LOW_DELIVERY_LIMIT
                         && (isVersion3 || it.value().asLong() >= 0))
-                .forEach(it -> problems.add(loss("DELIVERY_LIMIT", it, "drops a message after that many redeliveries")));
+                .forEach(
+                        it -> problems.add(loss("DELIVERY_LIMIT", it, "drops a message after that many redeliveries")));
     }
 
     private static Problem loss(String code, Value value, String effect) {

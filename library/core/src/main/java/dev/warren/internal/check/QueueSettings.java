@@ -39,7 +39,8 @@ final class QueueSettings {
                 matching.add(policy);
             }
         }
-        long highest = matching.stream().mapToLong(QueueSettings::priority).max().orElse(0);
+        long highest =
+                matching.stream().mapToLong(QueueSettings::priority).max().orElse(0);
         for (JsonNode policy : matching) {
             if (priority(policy) == highest) {
                 String source = "the %s %s".formatted(kind, policy.path("name").asText());

@@ -17,7 +17,13 @@ import java.util.List;
  * @param condition selects the rows, with a placeholder for each of the {@code values}
  */
 record StoredEvents(
-        String name, String table, String key, String keyType, String condition, List<Object> values, Expected expected) {
+        String name,
+        String table,
+        String key,
+        String keyType,
+        String condition,
+        List<Object> values,
+        Expected expected) {
 
     static final int MOST_ROWS = 50_000;
 
@@ -35,13 +41,19 @@ record StoredEvents(
                 new StoredEvents(
                         "held events", "held_events", "message_id", "text", "true", List.of(), Expected.CONSUMED),
                 new StoredEvents(
-                        "dead letters", "dead_letters", "id", "uuid", "status = 'PARKED'", List.of(), Expected.DECLARED));
+                        "dead letters",
+                        "dead_letters",
+                        "id",
+                        "uuid",
+                        "status = 'PARKED'",
+                        List.of(),
+                        Expected.DECLARED));
     }
 
     /** Decodes as many as the time allows, in batches of bounded size, each in a short transaction. */
     void check(Deployment deployment, Duration time, Findings findings) throws SQLException {
         long began = System.nanoTime();
-        List<Entry> entries = ReadOnly.run(deployment.database(), this::entries);
+        List<Entry> entries = RolledBack.run(deployment.database(), this::entries);
         var decoder = new Decoder(deployment, expected);
         int next = 0;
         int end = Math.min(entries.size(), MOST_ROWS);
@@ -52,7 +64,7 @@ record StoredEvents(
                     keys.add(entries.get(next).key());
                     bytes += entries.get(next).bytes();
                 }
-                ReadOnly.run(deployment.database(), it -> decode(it, keys, decoder));
+                RolledBack.run(deployment.database(), it -> decode(it, keys, decoder));
             }
         } finally {
             decoder.report(name, findings);

@@ -18,11 +18,9 @@ final class TableCheck {
     /** The newest migration, and the tables that exist after it. */
     static final int VERSION = 9;
 
-    static final List<String> TABLES = List.of(
-            """
+    static final List<String> TABLES = List.of("""
             inbox outbox publishing suspects dead_letters dead_letter_audit redrives erased_subjects caught_up
-            ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit"""
-                    .split("\\s"));
+            ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit""".split("\\s"));
 
     private static final String HISTORY = "messaging_schema_history";
     private static final String PRIVILEGE = "DATABASE_PRIVILEGE";
@@ -64,24 +62,29 @@ final class TableCheck {
     TableCheck(Deployment deployment, Findings findings) {
         this.deployment = deployment;
         this.findings = findings;
-        migrations = new Migrations(deployment.database(), deployment.configuration().migrations());
+        migrations =
+                new Migrations(deployment.database(), deployment.configuration().migrations());
     }
 
     void run() throws SQLException {
-        Place place = select(SCHEMA, TableCheck::place, deployment.configuration().schema())
+        Place place = select(
+                        SCHEMA, TableCheck::place, deployment.configuration().schema())
                 .getFirst();
         String schema = place.schema();
         if (schema == null || !place.isUsable()) {
             findings.add(
                     PRIVILEGE,
                     "role %s may not use %s. Grant it USAGE on the schema of Warren's tables"
-                            .formatted(place.role(), schema == null ? "any schema of its search path" : "the schema " + schema));
+                            .formatted(
+                                    place.role(),
+                                    schema == null ? "any schema of its search path" : "the schema " + schema));
             findings.notChecked("the tables and migrations", "their schema cannot be used");
             return;
         }
         var names = new Sql.Values("text", TABLES.toArray());
         List<Table> tables = select(EXISTING, TableCheck::table, schema, names);
-        boolean hasHistory = !select(EXISTING, TableCheck::table, schema, new Sql.Values("text", new Object[] {HISTORY}))
+        boolean hasHistory = !select(
+                        EXISTING, TableCheck::table, schema, new Sql.Values("text", new Object[] {HISTORY}))
                 .isEmpty();
         if (!hasHistory && !tables.isEmpty()) {
             findings.add(
@@ -132,14 +135,16 @@ final class TableCheck {
         String latest = "select max(version::numeric) as version from \"%s\".%s where success"
                 .formatted(schema.replace("\"", "\"\""), HISTORY);
         int version = hasHistory
-                ? Sql.select(migrator, latest, row -> (int) row.number("version")).getFirst()
+                ? Sql.select(migrator, latest, row -> (int) row.number("version"))
+                        .getFirst()
                 : 0;
         if (version >= VERSION) {
             TABLES.stream()
                     .filter(name -> tables.stream().noneMatch(it -> it.name().equals(name)))
                     .forEach(name -> findings.add(
                             "MISSING_TABLE",
-                            "the table %s.%s is missing, and no migration creates it again. Restore it".formatted(schema, name)));
+                            "the table %s.%s is missing, and no migration creates it again. Restore it"
+                                    .formatted(schema, name)));
         } else {
             var names = new Sql.Values("text", TABLES.toArray());
             Sql.select(migrator, MIGRATOR, row -> migrator(row, place, version), names, place.role(), schema);
@@ -165,7 +170,7 @@ final class TableCheck {
     }
 
     private <T> List<T> select(String sql, Sql.Reader<T> reader, @Nullable Object... values) throws SQLException {
-        return ReadOnly.run(deployment.database(), it -> Sql.select(it, sql, reader, values));
+        return RolledBack.run(deployment.database(), it -> Sql.select(it, sql, reader, values));
     }
 
     private static Place place(Row row) throws SQLException {

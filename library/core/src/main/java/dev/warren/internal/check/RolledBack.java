@@ -6,14 +6,15 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /** Runs a check's statements in a transaction that is always rolled back. */
-final class ReadOnly {
+final class RolledBack {
 
-    private ReadOnly() {}
+    private RolledBack() {}
 
     static <T> T run(DataSource database, Sql.Work<T> work) throws SQLException {
-        try (var borrowed = BorrowedConnection.forTransactions(database)) {
+        try (var borrowed = BorrowedConnection.forTransactions(database);
+                var statement = borrowed.connection().createStatement()) {
             // The server stops too when a statement waits for a lock and the check has given up.
-            Sql.update(borrowed.connection(), "set local lock_timeout = '10s'");
+            statement.execute("set local lock_timeout = '10s'");
             return work.in(borrowed.connection());
         }
     }
