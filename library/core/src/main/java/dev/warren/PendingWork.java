@@ -1,9 +1,9 @@
 package dev.warren;
 
-import dev.warren.internal.consume.OpenDeliveries;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.consume.OpenDeliveries;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.BrokerTrouble;

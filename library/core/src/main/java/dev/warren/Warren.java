@@ -291,7 +291,8 @@ public final class Warren implements AutoCloseable {
     public void awaitIdle(Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         awaitBroker(timeout);
-        new PendingWork(parts.service.participant(), parts.infrastructure, messaging.openDeliveries()).awaitNone(began, timeout);
+        new PendingWork(parts.service.participant(), parts.infrastructure, messaging.openDeliveries())
+                .awaitNone(began, timeout);
     }
 
     /**

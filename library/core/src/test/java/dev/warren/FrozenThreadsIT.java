@@ -105,7 +105,8 @@ class FrozenThreadsIT {
     }
 
     private void whileFrozen(VirtualMachine debugged, String pattern, Check check) throws Exception {
-        await().alias("before " + pattern).untilAsserted(() -> assertThat(progress()).startsWith("yes"));
+        await().alias("before " + pattern)
+                .untilAsserted(() -> assertThat(progress()).startsWith("yes"));
         List<ThreadReference> frozen = threads(debugged, pattern).toList();
         assertThat(frozen).as(pattern).isNotEmpty();
         frozen.forEach(ThreadReference::suspend);
@@ -116,8 +117,13 @@ class FrozenThreadsIT {
 
     private void awaitReport(String pattern, String expected) {
         long began = System.nanoTime();
-        await().alias(pattern).untilAsserted(() -> assertThat(progress()).startsWith("stalled: ").contains(expected));
-        log.info("Frozen {}, reported after {} s", pattern, Duration.ofNanos(System.nanoTime() - began).toSeconds());
+        await().alias(pattern)
+                .untilAsserted(
+                        () -> assertThat(progress()).startsWith("stalled: ").contains(expected));
+        log.info(
+                "Frozen {}, reported after {} s",
+                pattern,
+                Duration.ofNanos(System.nanoTime() - began).toSeconds());
     }
 
     private void awaitNextRound() throws SQLException {
@@ -131,7 +137,9 @@ class FrozenThreadsIT {
 
     private boolean isComplete(int round) throws SQLException {
         return shop.done()
-                .containsAll(Stream.of("own ", "retried ", "delayed ", "step ").map(it -> it + round).toList());
+                .containsAll(Stream.of("own ", "retried ", "delayed ", "step ")
+                        .map(it -> it + round)
+                        .toList());
     }
 
     private String progress() throws IOException {
@@ -140,7 +148,8 @@ class FrozenThreadsIT {
 
     private static Stream<ThreadReference> threads(VirtualMachine debugged, String pattern) {
         return debugged.allThreads().stream()
-                .filter(it -> it.threadGroup() != null && it.threadGroup().name().equals("main"))
+                .filter(it ->
+                        it.threadGroup() != null && it.threadGroup().name().equals("main"))
                 .filter(it -> it.name().matches(pattern));
     }
 

@@ -56,8 +56,8 @@ class ProgressIT {
 
         // By then, the depth of the paused handler's queue has been known for longer than the threshold.
         await().until(() -> gauge("warren.work.oldest.age", "held") > 12);
-        await().untilAsserted(() ->
-                assertThat(progress(warren)).matches("stalled: an ordered event has waited for an earlier one for \\d+ s"));
+        await().untilAsserted(() -> assertThat(progress(warren))
+                .matches("stalled: an ordered event has waited for an earlier one for \\d+ s"));
         assertThat(gauge("warren.work.stalled", "held")).isOne();
         assertThat(ages(warren).keySet()).containsExactly("unsent", "retries", "due", "held", "backlog");
         assertThat(ages(warren).get("held")).isGreaterThan(10);

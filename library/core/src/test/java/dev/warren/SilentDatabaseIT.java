@@ -48,7 +48,9 @@ class SilentDatabaseIT {
         var proxy = new StallingProxy(direct.getHost(), direct.getPort(), ServerSocketFactory.getDefault());
         String url = shop.database.getJdbcUrl().replace(":" + direct.getPort() + "/", ":" + proxy.port() + "/");
         DataSource pool = pool(kind, url, shop.database);
-        try (AutoCloseable closed = pool instanceof AutoCloseable it ? it : () -> tomcat(pool).close();
+        try (AutoCloseable closed = pool instanceof AutoCloseable it
+                        ? it
+                        : () -> tomcat(pool).close();
                 proxy;
                 shop) {
             var isFirst = new AtomicBoolean(true);
@@ -71,9 +73,12 @@ class SilentDatabaseIT {
             Sql.transact(shop.database, it -> warren.publishAt(Instant.now().plusSeconds(5), it, new Job("later")));
 
             await().untilAsserted(() -> assertThat(shop.done()).containsExactlyInAnyOrder("caught", "later"));
-            await().untilAsserted(() -> assertThat(shop.texts("select id from outbox")).isEmpty());
+            await().untilAsserted(() ->
+                    assertThat(shop.texts("select id from outbox")).isEmpty());
             await().until(warren::isReady);
-            assertThat(shop.meters.get("warren.messages.retried").counter().count()).as("attempts that were counted").isZero();
+            assertThat(shop.meters.get("warren.messages.retried").counter().count())
+                    .as("attempts that were counted")
+                    .isZero();
         }
     }
 

@@ -2,17 +2,14 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apiguardian.api.API;
-import dev.warren.messaging.broker.Subscription;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MetricsCollector;
 import com.rabbitmq.client.NoOpMetricsCollector;
+import dev.warren.messaging.broker.Subscription;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -21,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Counts the messages that this instance has received and not yet acknowledged, which AMQP cannot ask the broker for.
@@ -59,7 +59,8 @@ public final class OpenDeliveries implements MetricsCollector {
     public Set<Object> oldest(String queue) {
         return channels.entrySet().stream()
                 .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
-                .flatMap(it -> Stream.ofNullable(it.getValue().tags().ceiling(0L)).map(tag -> List.of(it.getKey(), tag)))
+                .flatMap(it ->
+                        Stream.ofNullable(it.getValue().tags().ceiling(0L)).map(tag -> List.of(it.getKey(), tag)))
                 .collect(Collectors.toSet());
     }
 
@@ -105,7 +106,11 @@ public final class OpenDeliveries implements MetricsCollector {
         if (!autoAck) {
             channels.keySet().removeIf(it -> !it.isOpen());
             channels.computeIfAbsent(
-                            channel, it -> new Consumers(Subscription.queueOf(consumerTag), ConcurrentHashMap.newKeySet(), new ConcurrentSkipListSet<>()))
+                            channel,
+                            it -> new Consumers(
+                                    Subscription.queueOf(consumerTag),
+                                    ConcurrentHashMap.newKeySet(),
+                                    new ConcurrentSkipListSet<>()))
                     .acknowledging()
                     .add(consumerTag);
         }

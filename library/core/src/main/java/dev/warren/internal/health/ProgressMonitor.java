@@ -115,11 +115,14 @@ public final class ProgressMonitor implements AutoCloseable {
     }
 
     private Stream<Unfinished> unfinished() {
-        return measurements.stream().filter(it -> isStarted && !closing.isDone()).flatMap(it -> {
-            var age = Duration.ofNanos(System.nanoTime() - it.at);
-            var unknown = new Unfinished(it.kind, age, "progress could not be measured" + it.failure);
-            return Stream.concat(it.found.stream(), age.compareTo(threshold) > 0 ? Stream.of(unknown) : Stream.empty());
-        });
+        return measurements.stream()
+                .filter(it -> isStarted && !closing.isDone())
+                .flatMap(it -> {
+                    var age = Duration.ofNanos(System.nanoTime() - it.at);
+                    var unknown = new Unfinished(it.kind, age, "progress could not be measured" + it.failure);
+                    return Stream.concat(
+                            it.found.stream(), age.compareTo(threshold) > 0 ? Stream.of(unknown) : Stream.empty());
+                });
     }
 
     private Duration oldest(Kind kind) {
@@ -131,7 +134,8 @@ public final class ProgressMonitor implements AutoCloseable {
     }
 
     private String describeStalls(Stream<Unfinished> work) {
-        return work.filter(it -> it.age().compareTo(threshold) > 0)
+        return work
+                .filter(it -> it.age().compareTo(threshold) > 0)
                 .collect(Collectors.toMap(Unfinished::description, String::valueOf, (a, b) -> a, LinkedHashMap::new))
                 .values()
                 .stream()

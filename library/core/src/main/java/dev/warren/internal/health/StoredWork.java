@@ -74,6 +74,7 @@ public final class StoredWork implements ProgressMonitor.Source {
         }
         return kind == Kind.RETRIES
                 ? "a retry for queue " + routingKey + " has been overdue"
-                : "an event for exchange '%s' with routing key '%s' has been in the outbox".formatted(exchange, routingKey);
+                : "an event for exchange '%s' with routing key '%s' has been in the outbox"
+                        .formatted(exchange, routingKey);
     }
 }

@@ -130,13 +130,19 @@ public final class ConnectionWatchdog {
                 watch(use);
             }
         }
-        var overdue = roundTrips.values().stream().filter(it -> it.needsProbe(losses.containsKey(it.source))).toList();
+        var overdue = roundTrips.values().stream()
+                .filter(it -> it.needsProbe(losses.containsKey(it.source)))
+                .toList();
         for (RoundTrip trip : overdue) {
-            probes.computeIfAbsent(trip.source, source -> Thread.ofVirtual()
-                    .name("database-probe")
-                    .start(() -> probe(
-                            source,
-                            overdue.stream().filter(it -> it.source.equals(source)).toList())));
+            probes.computeIfAbsent(
+                    trip.source,
+                    source -> Thread.ofVirtual()
+                            .name("database-probe")
+                            .start(() -> probe(
+                                    source,
+                                    overdue.stream()
+                                            .filter(it -> it.source.equals(source))
+                                            .toList())));
         }
     }
 

@@ -3,17 +3,17 @@ package dev.warren.internal.jdbc;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.lang.reflect.Field;
-import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
-import org.postgresql.core.QueryExecutorBase;
-import org.postgresql.jdbc.PgConnection;
-import org.slf4j.LoggerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.core.QueryExecutorBase;
 import org.postgresql.jdbc.AutoSave;
+import org.postgresql.jdbc.PgConnection;
+import org.slf4j.LoggerFactory;
 
 /** Works with the driver's connection, below any pool. */
 @API(status = INTERNAL)

@@ -43,11 +43,15 @@ public final class Eviction {
             }
             pooled.abort(Runnable::run);
             if (pooled instanceof javax.sql.PooledConnection && !pooled.isClosed()) {
-                Class<?> entry = Class.forName(TOMCAT_ENTRY, false, pooled.getClass().getClassLoader());
+                Class<?> entry =
+                        Class.forName(TOMCAT_ENTRY, false, pooled.getClass().getClassLoader());
                 entry.getMethod("setDiscarded", boolean.class).invoke(pooled.unwrap(entry), true);
             }
         } catch (ReflectiveOperationException e) {
-            throw new SQLException("Could not remove a connection from its pool: " + pooled.getClass().getName(), e);
+            throw new SQLException(
+                    "Could not remove a connection from its pool: "
+                            + pooled.getClass().getName(),
+                    e);
         }
     }
 }

@@ -56,8 +56,8 @@ final class RoundTrip {
 
     private boolean isSending() {
         return Arrays.stream(user.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().equals("org.postgresql.core.PGStream")
-                                && frame.getMethodName().startsWith("send"));
+                .anyMatch(frame -> frame.getClassName().equals("org.postgresql.core.PGStream")
+                        && frame.getMethodName().startsWith("send"));
     }
 
     boolean needsProbe(boolean hasRecentLoss) {

@@ -2,7 +2,6 @@ package dev.warren.messaging.batch;
 
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
-import java.util.Objects;
 import dev.warren.internal.publish.PollSchedule;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
@@ -12,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,7 +190,8 @@ final class DeadlineWatch<S, I> {
     /** {@link States#due} does not return times, so this halves the known age until a deadline is at least that old. */
     private Instant oldestDue(Connection transaction, Instant now) throws SQLException {
         Duration age = Duration.between(Objects.requireNonNullElse(dueSince, now), now);
-        while (age.compareTo(NEAR) > 0 && states.due(transaction, now.minus(age), 1).isEmpty()) {
+        while (age.compareTo(NEAR) > 0
+                && states.due(transaction, now.minus(age), 1).isEmpty()) {
             age = age.dividedBy(2);
         }
         return now.minus(age);

@@ -2,16 +2,14 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.consume.Background;
+import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.QueueMovement;
 import dev.warren.internal.health.Unfinished.Kind;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import dev.warren.internal.consume.Background;
 import dev.warren.internal.outage.ConsumerGate;
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.Route;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.messaging.Commands;
@@ -31,10 +29,10 @@ import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.effects.Dependency;
 import dev.warren.messaging.effects.EffectRunner;
-import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Message;
@@ -52,6 +50,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -59,6 +58,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -259,8 +259,8 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Lets the monitor see the deadlines and the queues that the service consumes. */
     public void reportTo(ProgressMonitor progress, OpenDeliveries open) {
-        decider.ifPresent(it ->
-                progress.add(Kind.DUE, () -> it.deadlines.unfinished(resources.machine().now())));
+        decider.ifPresent(it -> progress.add(
+                Kind.DUE, () -> it.deadlines.unfinished(resources.machine().now())));
         var queues = new TreeSet<>(participant.queues().keySet());
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());

@@ -1,7 +1,7 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.jdbc.Eviction;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.jdbc.Eviction;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.events.Message;
