@@ -42,6 +42,8 @@ class OtherDatabaseIT {
                 type,
                 call -> call.name().equals(method)
                         ? result
-                        : call.method().getReturnType() == boolean.class ? true : null);
+                        : call.method().getReturnType() == boolean.class
+                                ? call.name().equals("getAutoCommit")
+                                : null);
     }
 }

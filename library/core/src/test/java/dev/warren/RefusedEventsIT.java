@@ -87,10 +87,11 @@ class RefusedEventsIT {
 
     @Test
     void events_wait_for_a_missing_exchange_and_then_for_its_binding() throws Exception {
-        start();
+        Warren warren = start();
         shop.publish(new Invoice("1"), new Job("elsewhere"), new Invoice("2"), new Invoice("3"));
         await().untilAsserted(() -> assertThat(shop.done()).containsExactly("elsewhere"));
         awaitAllPostponed();
+        assertThat(warren.health().get("refused")).asString().contains("billing");
 
         channel.exchangeDeclare("billing", "direct");
         await().until(() ->
@@ -99,6 +100,7 @@ class RefusedEventsIT {
 
         await().until(() -> channel.messageCount("ledger") == 3);
         await().until(() -> shop.texts("select id from outbox").isEmpty());
+        await().untilAsserted(() -> assertThat(warren.health()).doesNotContainKey("refused"));
     }
 
     private Warren start() throws InterruptedException {

@@ -540,6 +540,7 @@ public final class Messaging implements AutoCloseable {
         details.put("clock", clockWarning().orElse("up"));
         details.put("deadLetters", served(deadLetters).parked());
         served(bindings).lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        Optional.of(serving.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
         served(retryQueues).problem().ifPresent(it -> details.put("retryQueues", it));
         served(registry).problem().ifPresent(it -> details.put("registry", it));
         declaration

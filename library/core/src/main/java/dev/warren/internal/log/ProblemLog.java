@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -50,17 +51,22 @@ public final class ProblemLog {
     }
 
     /** Counts an occurrence, and logs a warning if it is the first or a reminder is due. */
-    public synchronized void occurred(String subject, String description) {
+    public void occurred(String subject, String description) {
+        occurred(subject, description, null);
+    }
+
+    /** @param cause its stack trace is logged with the first occurrence */
+    public synchronized void occurred(String subject, String description, @Nullable Throwable cause) {
         long now = nanoTime.getAsLong();
         boolean hasRoom = problems.size() < MOST_SUBJECTS || problems.containsKey(subject);
         Problem problem = problems.computeIfAbsent(hasRoom ? subject : OTHERS, unused -> new Problem(now));
         isEmpty = false;
         problem.description = description;
         if (++problem.count == 1) {
-            log.warn("{}", description);
+            log.warn("{}", description, cause);
         } else if (now - problem.loggedAt >= REMINDER_NANOS) {
             problem.loggedAt = now;
-            log.warn("{} ({})", description, summary(problem, now));
+            log.warn("{} ({})", description, summary(problem.count, problem.startedAt));
         }
     }
 
@@ -74,8 +80,23 @@ public final class ProblemLog {
             if (problem != null) {
                 problems.remove(OTHERS);
                 isEmpty = problems.isEmpty();
-                log.info("{} (the problem occurred {})", message, summary(problem, nanoTime.getAsLong()));
+                log.info("{} (the problem occurred {})", message, summary(problem.count, problem.startedAt));
             }
+        }
+    }
+
+    /** Logs the message once if there was any problem, for a caller whose subjects are the causes of one condition. */
+    public void allEnded(String message) {
+        if (isEmpty) {
+            return;
+        }
+        synchronized (this) {
+            long count = problems.values().stream().mapToLong(it -> it.count).sum();
+            problems.values().stream()
+                    .findFirst()
+                    .ifPresent(it -> log.info("{} (the problem occurred {})", message, summary(count, it.startedAt)));
+            problems.clear();
+            isEmpty = true;
         }
     }
 
@@ -84,8 +105,8 @@ public final class ProblemLog {
         return problems.values().stream().map(it -> it.description).toList();
     }
 
-    private static String summary(Problem problem, long now) {
-        long seconds = Duration.ofNanos(now - problem.startedAt).toSeconds();
-        return (problem.count == 1 ? "once" : problem.count + " times") + " in " + seconds + " s";
+    private String summary(long count, long startedAt) {
+        long seconds = Duration.ofNanos(nanoTime.getAsLong() - startedAt).toSeconds();
+        return (count == 1 ? "once" : count + " times") + " in " + seconds + " s";
     }
 }

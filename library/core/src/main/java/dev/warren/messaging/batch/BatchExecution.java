@@ -1,6 +1,7 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
@@ -27,6 +28,7 @@ final class BatchExecution<I, S> {
     /** After a fail-over a pool may hold many read-only connections, and each try discards one. */
     private static final int TRIES_WHILE_READ_ONLY = 50;
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final BatchTransaction<?, S, I, ?> transaction;
     private final Intake<I, S> intake;
     private final DeadlineWatch<S, I> watch;
@@ -116,9 +118,10 @@ final class BatchExecution<I, S> {
             if (room > 0) {
                 finishOneByOne(
                         transaction.database().run(connection -> deadlines.find(connection, machine.now(), room)));
+                problems.allEnded("Expired deadlines can be queried again");
             }
         } catch (SQLException | RuntimeException e) {
-            log.error("Could not query the database for expired deadlines: {}", Failures.reason(e));
+            problems.occurred("deadlines", "Could not query the database for expired deadlines: " + Failures.reason(e));
         }
     }
 

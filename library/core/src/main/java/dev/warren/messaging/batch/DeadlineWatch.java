@@ -2,6 +2,7 @@ package dev.warren.messaging.batch;
 
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.internal.publish.PollSchedule;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
@@ -39,6 +40,7 @@ final class DeadlineWatch<S, I> {
 
     private static final Duration LONGEST_BETWEEN_POLLS = Duration.ofSeconds(10);
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final Database database;
     private final States<?, S, I> states;
     private final Outgoing outgoing;
@@ -147,6 +149,7 @@ final class DeadlineWatch<S, I> {
         try {
             database.run(states, transaction -> poll(transaction, now, isExtending));
             outageCounted |= isExtending;
+            problems.allEnded("The periodic check of deadlines is working again");
         } catch (SQLException | RuntimeException e) {
             if (Failures.of(e) == Failures.OUTAGE) {
                 outageCounted = false;
@@ -156,9 +159,9 @@ final class DeadlineWatch<S, I> {
                 }
                 failedAt = isExtending ? now : failedAt;
             }
-            log.error(
-                    "The periodic check of deadlines failed and will be retried: {}",
-                    Failures.reason(e),
+            problems.occurred(
+                    "polling",
+                    "The periodic check of deadlines failed and will be retried: " + Failures.reason(e),
                     e instanceof SQLException ? null : e);
         }
     }

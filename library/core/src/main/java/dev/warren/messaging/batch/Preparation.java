@@ -1,5 +1,6 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
@@ -20,6 +21,7 @@ final class Preparation {
 
     private static final Logger log = LoggerFactory.getLogger(Preparation.class);
 
+    private final ProblemLog failures = new ProblemLog(log);
     private final Migrations migrations;
 
     /** Completes if the database is one that waiting cannot fix. */
@@ -59,6 +61,7 @@ final class Preparation {
             try {
                 migrations.run();
                 List<String> problems = problems(check);
+                failures.allEnded("The database is set up");
                 if (problems.isEmpty()) {
                     trouble = null;
                     return;
@@ -70,9 +73,7 @@ final class Preparation {
                 String reason = UntrustedPeerException.of("the database", e)
                         .map(Throwable::getMessage)
                         .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e) + remedy(e));
-                if (!reason.equals(trouble)) {
-                    log.warn("Database setup failed and will be retried: {}", reason);
-                }
+                failures.occurred(reason, "Database setup failed and will be retried: " + reason);
                 trouble = reason;
                 if (e instanceof UnsupportedDatabaseException) {
                     refused.complete(null);

@@ -335,6 +335,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         return relay.isPublishing();
     }
 
+    /** Describes the destinations for which the broker currently refuses messages. */
+    public List<String> refusals() {
+        return relay.refusals();
+    }
+
     /** Takes over messages that somebody else has committed to the outbox; never blocks. */
     public void relay(List<Message> messages) {
         sweep.relay(messages);

@@ -7,6 +7,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.database.Failures;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class Link implements AutoCloseable {
         Connection open(String name) throws IOException, TimeoutException;
     }
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final String name;
     private final Opener opener;
     private final Thread supervisor;
@@ -146,13 +148,15 @@ public final class Link implements AutoCloseable {
 
     private void supervise() throws InterruptedException {
         var backoff = new Backoff(Duration.ofMillis(250), LONGEST_PAUSE);
-        String said = null;
+        boolean wasDropped = false;
         while (!closed.isDone()) {
             try {
                 Connection opened = opener.open(name);
-                said = null;
-                log.info("Broker connection {} is open: {}", name, opened);
-                if (hold(opened).compareTo(STEADY) > 0) {
+                if (!wasDropped) {
+                    log.info("Broker connection {} is open: {}", name, opened);
+                }
+                wasDropped = !hold(opened);
+                if (!wasDropped) {
                     backoff.reset();
                     continue;
                 }
@@ -160,18 +164,16 @@ public final class Link implements AutoCloseable {
             } catch (IOException | TimeoutException | RuntimeException | Error e) {
                 String reason = reason(e);
                 tell(reason);
-                if (!reason.equals(said)) {
-                    log.warn("Broker connection {} cannot be opened and will be retried: {}", name, reason);
-                    said = reason;
-                }
+                problems.occurred(
+                        reason,
+                        "Broker connection %s cannot be opened and will be retried: %s".formatted(name, reason));
             }
             Waits.happens(closed, backoff.next());
         }
     }
 
-    /** Publishes the connection to whoever waits, and returns when it is gone, and how long it was there. */
-    private Duration hold(Connection opened) {
-        long since = System.nanoTime();
+    /** Offers the connection until it is closed. Returns whether it was open for long enough to count as a success. */
+    private boolean hold(Connection opened) throws InterruptedException {
         var gone = new CompletableFuture<String>();
         opened.addBlockedListener(
                 why -> {
@@ -189,7 +191,9 @@ public final class Link implements AutoCloseable {
                 });
         opened.addShutdownListener(cause -> {
             if (!closed.isDone()) {
-                log.warn("Broker connection {} was lost and will be reopened: {}", name, cause.getMessage());
+                problems.occurred(
+                        "lost",
+                        "Broker connection %s was lost and will be reopened: %s".formatted(name, cause.getMessage()));
             }
             tell(String.valueOf(cause.getMessage()));
             gone.complete("lost");
@@ -198,11 +202,16 @@ public final class Link implements AutoCloseable {
             connection = opened;
             notifyAll();
         }
-        CompletableFuture.anyOf(closed, gone).join();
+        var ended = CompletableFuture.anyOf(closed, gone);
+        boolean isSteady = !Waits.happens(ended, STEADY);
+        if (isSteady) {
+            problems.allEnded("Broker connection %s is stable again".formatted(name));
+        }
+        ended.join();
         blocked = false;
         // The link may have been closed while this connection was being opened.
         opened.abort(CLOSE_MILLIS);
-        return Duration.ofNanos(System.nanoTime() - since);
+        return isSteady;
     }
 
     private synchronized void tell(String reason) {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.internal.log.ProblemLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -70,6 +71,7 @@ public final class Listener implements AutoCloseable {
         }
     }
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final Link link;
     private final String name;
     private final int prefetch;
@@ -121,8 +123,8 @@ public final class Listener implements AutoCloseable {
             } catch (IOException | RuntimeException | Error e) {
                 // Whatever it was, this is the only thread that gets the queue consumed again.
                 why = BrokerTrouble.inWords(e);
-                if (connection.isOpen() && !stopped.isDone() && !why.equals(trouble)) {
-                    log.warn("Cannot consume from queue {} and will retry: {}", name, why);
+                if (connection.isOpen() && !stopped.isDone()) {
+                    problems.occurred(why, "Cannot consume from queue %s and will retry: %s".formatted(name, why));
                 }
                 trouble = why;
             }
@@ -143,6 +145,7 @@ public final class Listener implements AutoCloseable {
             String queue = upkeep.queue(name, channel);
             Subscription subscription = subscribeIfOpen(channel, queue);
             trouble = null;
+            problems.allEnded("Queue %s can be consumed again".formatted(name));
             upkeep.hears(channel, queue);
             link.listenersChanged();
             long restoredAt = System.nanoTime();

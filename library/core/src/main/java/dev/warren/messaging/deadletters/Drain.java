@@ -1,5 +1,6 @@
 package dev.warren.messaging.deadletters;
 
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.Delivery;
@@ -32,6 +33,7 @@ final class Drain implements AutoCloseable {
     private static final int TICKS_AT_REST = 30;
     private static final Duration STOP = Duration.ofSeconds(1);
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final DeadLetters letters;
     private final Listener listener;
     private final BooleanSupplier isAtRest;
@@ -86,6 +88,7 @@ final class Drain implements AutoCloseable {
             }
             isOutage = false;
             backoff.reset();
+            problems.allEnded("Dead letters can be stored again");
         } catch (SQLException | RuntimeException e) {
             boolean away = Failures.of(e) != Failures.REJECTED;
             isOutage = Failures.of(e) == Failures.OUTAGE;
@@ -101,12 +104,10 @@ final class Drain implements AutoCloseable {
     }
 
     private void putBack(List<Delivery> batch, Exception cause) throws InterruptedException {
-        if (backoff.failures() == 0) {
-            log.warn(
-                    "Cannot store dead letters in the database; they stay in the dead-letter queue until a "
-                            + "retry succeeds: {}",
-                    Failures.reason(cause));
-        }
+        problems.occurred(
+                "storing",
+                "Cannot store dead letters in the database; they stay in the dead-letter queue until a retry succeeds: "
+                        + Failures.reason(cause));
         waiting.addAll(batch);
         waiting.removeIf(delivery -> !delivery.channel().isOpen());
         Waits.happens(stopping, backoff.next());

@@ -1,14 +1,11 @@
 package dev.warren.messaging.handlers;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.schema.Schema;
+import dev.warren.internal.jdbc.PoolSize;
 import dev.warren.messaging.database.Sql;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
@@ -18,11 +15,6 @@ import javax.sql.DataSource;
  * still get one. Each group of threads is guaranteed one connection, and the groups share the rest. Thread-safe.
  */
 final class ConnectionBudget {
-
-    /** The default of HikariCP, assumed for a data source that does not reveal its size. */
-    private static final int USUAL_POOL_SIZE = 10;
-    /** Of Tomcat JDBC and Druid, DBCP, and c3p0 and UCP. */
-    private static final List<String> SIZE_GETTERS = List.of("getMaxActive", "getMaxTotal", "getMaxPoolSize");
 
     private final int size;
     private final List<Share> shares = new ArrayList<>();
@@ -37,34 +29,7 @@ final class ConnectionBudget {
 
     /** @param configured 0 to derive the size from the pool */
     static ConnectionBudget of(DataSource database, int configured) {
-        int pool = poolSize(Schema.unwrap(database));
-        return new ConnectionBudget(configured > 0 ? configured : Math.max(1, pool - Math.max(2, pool / 5)));
-    }
-
-    private static int poolSize(DataSource database) {
-        int size = hikari(database).map(HikariDataSource::getMaximumPoolSize).orElseGet(() -> sizeByGetter(database));
-        return size > 0 ? size : USUAL_POOL_SIZE;
-    }
-
-    private static Optional<HikariDataSource> hikari(DataSource database) {
-        try {
-            return Optional.ofNullable(database.unwrap(HikariDataSource.class));
-        } catch (SQLException | RuntimeException anotherPool) {
-            return Optional.empty();
-        }
-    }
-
-    private static int sizeByGetter(DataSource database) {
-        for (var method : database.getClass().getMethods()) {
-            if (SIZE_GETTERS.contains(method.getName()) && method.getReturnType() == int.class) {
-                try {
-                    return (int) method.invoke(database);
-                } catch (ReflectiveOperationException | IllegalArgumentException notAccessible) {
-                    return 0;
-                }
-            }
-        }
-        return 0;
+        return new ConnectionBudget(PoolSize.of(database).forHandlers(configured));
     }
 
     /** Adds a group of threads; only before any of them starts. */

@@ -2,6 +2,7 @@ package dev.warren.messaging.registry;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
@@ -38,6 +39,7 @@ final class Beats {
 
     private static final Logger log = LoggerFactory.getLogger(Beats.class);
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final Link link;
     private final EventMessages<RegistryEvent> messages;
     private final Clock clock;
@@ -129,12 +131,16 @@ final class Beats {
         try {
             publish(event);
             said.increment();
+            problems.allEnded("Service registry messages are published again");
             return true;
         } catch (IOException | ShutdownSignalException e) {
             log.debug("Could not publish a service registry message: {}", e.getMessage());
         } catch (RuntimeException e) {
             // Thrown on, it would end the heartbeats for good.
-            log.error("Could not publish a service registry message; heartbeats continue at the next interval", e);
+            problems.occurred(
+                    "publishing",
+                    "Could not publish a service registry message; heartbeats continue at the next interval",
+                    e);
         }
         return false;
     }

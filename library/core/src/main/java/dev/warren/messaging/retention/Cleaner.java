@@ -3,6 +3,7 @@ package dev.warren.messaging.retention;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import io.micrometer.core.instrument.Counter;
@@ -10,9 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -35,13 +34,13 @@ public final class Cleaner implements AutoCloseable {
 
     private static final Duration AT_STOP = Duration.ofSeconds(5);
 
+    private final ProblemLog problems = new ProblemLog(log);
     private final DataSource database;
     private final List<AgedRows> tables;
     private final RetentionSettings settings;
     private final Clock clock;
     private final MeterRegistry meters;
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
-    private final Set<String> troubled = new HashSet<>();
     private @Nullable Thread thread;
 
     public Cleaner(
@@ -90,17 +89,12 @@ public final class Cleaner implements AutoCloseable {
                     limit = Math.max(1, limit / 4);
                 }
             } while (!Waits.happens(stopping, BREATH));
-            if (troubled.remove(table.what())) {
-                log.info("Retention cleanup of {} is working again", table.what());
-            }
+            problems.ended(table.what(), "Retention cleanup of %s is working again".formatted(table.what()));
         } catch (SQLException | RuntimeException e) {
-            if (troubled.add(table.what())) {
-                log.warn(
-                        "Retention cleanup of {} failed and will be retried every {}: {}",
-                        table.what(),
-                        settings.interval(),
-                        e.getMessage());
-            }
+            problems.occurred(
+                    table.what(),
+                    "Retention cleanup of %s failed and will be retried every %s: %s"
+                            .formatted(table.what(), settings.interval(), e.getMessage()));
         }
     }
 
