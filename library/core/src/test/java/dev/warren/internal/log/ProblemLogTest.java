@@ -2,6 +2,7 @@ package dev.warren.internal.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -19,6 +20,7 @@ class ProblemLogTest {
 
     ProblemLogTest() {
         var logger = (Logger) LoggerFactory.getLogger(UUID.randomUUID().toString());
+        logger.setLevel(Level.INFO);
         logger.setAdditive(false);
         logger.addAppender(appender);
         appender.start();
