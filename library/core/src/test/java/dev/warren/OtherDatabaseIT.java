@@ -42,8 +42,6 @@ class OtherDatabaseIT {
                 type,
                 call -> call.name().equals(method)
                         ? result
-                        : call.method().getReturnType() == boolean.class
-                                ? call.name().equals("getAutoCommit")
-                                : null);
+                        : call.method().getReturnType() == boolean.class ? true : null);
     }
 }

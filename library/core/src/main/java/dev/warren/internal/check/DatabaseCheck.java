@@ -2,6 +2,7 @@ package dev.warren.internal.check;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.PoolSize;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Pooler;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -75,7 +76,7 @@ record DatabaseCheck(Deployment deployment) {
     }
 
     private void limit(String owner, long limit, boolean hasPooler, Findings findings) {
-        var pool = PoolSize.of(deployment.database());
+        var pool = PoolSize.of(Schema.unwrap(deployment.database()));
         if (limit < 0 || limit >= pool.connections() + FOR_MIGRATIONS) {
             return;
         }
@@ -95,7 +96,7 @@ record DatabaseCheck(Deployment deployment) {
     /** Compares the handlers with the share of the pool that they get. */
     void pool(Findings findings) {
         List<HandlerDefinition> handlers = deployment.handlers();
-        var size = PoolSize.of(deployment.database());
+        var size = PoolSize.of(Schema.unwrap(deployment.database()));
         if (!size.isKnown()) {
             findings.notChecked("the size of the pool", UNKNOWN_POOL);
             return;

@@ -2,6 +2,7 @@ package dev.warren.internal.check;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.internal.jdbc.PoolSize;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -33,7 +34,7 @@ final class PoolerCheck {
             if (connection.unwrap(PGConnection.class).getPrepareThreshold() == 0 || !passesNamesOn(connection)) {
                 return;
             }
-            if (PoolSize.of(database).connections() < 2) {
+            if (PoolSize.of(Schema.unwrap(database)).connections() < 2) {
                 findings.notChecked(SUBJECT, "the check needs two connections");
             } else if (changesSessions(connection, database)) {
                 report(findings);

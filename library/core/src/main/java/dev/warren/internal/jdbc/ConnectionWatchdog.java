@@ -68,8 +68,8 @@ public final class ConnectionWatchdog {
         }
 
         public void obtained(Connection connection) throws SQLException {
-            if (connection.isWrapperFor(PgConnection.class)) {
-                PgConnection unwrapped = connection.unwrap(PgConnection.class);
+            PgConnection unwrapped = Driver.physical(connection);
+            if (unwrapped != null) {
                 driver = unwrapped;
                 known.putIfAbsent(unwrapped, source);
             }

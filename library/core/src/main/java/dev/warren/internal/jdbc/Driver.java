@@ -96,4 +96,10 @@ public final class Driver {
             throw e;
         }
     }
+
+    /** Returns the driver's own connection, or null if the connection is a fake or belongs to another driver. */
+    static @Nullable PgConnection physical(Connection connection) throws SQLException {
+        Object unwrapped = connection.isWrapperFor(PgConnection.class) ? connection.unwrap(PgConnection.class) : null;
+        return unwrapped instanceof PgConnection driver ? driver : null;
+    }
 }

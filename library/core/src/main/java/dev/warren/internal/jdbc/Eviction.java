@@ -21,9 +21,11 @@ public final class Eviction {
     /** Returns whether the driver has closed the connection, which some pools do not reveal. */
     public static boolean isBroken(Connection connection) {
         try {
-            return connection.isClosed()
-                    || (connection.isWrapperFor(PgConnection.class)
-                            && connection.unwrap(PgConnection.class).isClosed());
+            if (connection.isClosed()) {
+                return true;
+            }
+            PgConnection physical = Driver.physical(connection);
+            return physical != null && physical.isClosed();
         } catch (SQLException e) {
             // The driver refuses to unwrap a closed connection.
             return "08003".equals(e.getSQLState());

@@ -3,7 +3,6 @@ package dev.warren.internal.jdbc;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.internal.schema.Schema;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,8 @@ public record PoolSize(int connections, boolean isKnown) {
     /** Of Tomcat JDBC and Druid, DBCP, and c3p0 and UCP. */
     private static final List<String> SIZE_GETTERS = List.of("getMaxActive", "getMaxTotal", "getMaxPoolSize");
 
-    public static PoolSize of(DataSource database) {
-        DataSource pool = Schema.unwrap(database);
+    /** @param pool as the application gave it, without Warren's wrapper for its schema */
+    public static PoolSize of(DataSource pool) {
         int size = hikari(pool).map(HikariDataSource::getMaximumPoolSize).orElseGet(() -> sizeByGetter(pool));
         return new PoolSize(size > 0 ? size : USUAL, size > 0);
     }

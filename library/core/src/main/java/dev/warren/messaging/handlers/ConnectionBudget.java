@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.jdbc.PoolSize;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class ConnectionBudget {
 
     /** @param configured 0 to derive the size from the pool */
     static ConnectionBudget of(DataSource database, int configured) {
-        return new ConnectionBudget(PoolSize.of(database).forHandlers(configured));
+        return new ConnectionBudget(PoolSize.of(Schema.unwrap(database)).forHandlers(configured));
     }
 
     /** Adds a group of threads; only before any of them starts. */

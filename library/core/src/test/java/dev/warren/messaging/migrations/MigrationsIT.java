@@ -83,7 +83,7 @@ class MigrationsIT {
         assertThatThrownBy(() -> new Migrations(applications, byOwner()).run())
                 .isInstanceOf(MigrationsRefused.class)
                 .hasMessageStartingWith("TABLES_WITHHELD: role " + fresh.user())
-                .hasMessageContaining("lacks some on outbox; run");
+                .hasMessageContaining("lacks some on outbox; grant them");
     }
 
     private MigrationsConfiguration byOwner() {

@@ -1,8 +1,9 @@
-package dev.warren.internal.health;
+package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.health.ProgressMonitor;
+import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.messaging.broker.QueueDepths;
 import java.time.Duration;
