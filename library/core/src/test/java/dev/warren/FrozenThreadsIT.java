@@ -106,7 +106,7 @@ class FrozenThreadsIT {
 
     private void whileFrozen(VirtualMachine debugged, String pattern, Check check) throws Exception {
         await().alias("before " + pattern)
-                .untilAsserted(() -> assertThat(progress()).startsWith("yes"));
+                .untilAsserted(() -> assertThat(progress()).startsWith("up"));
         List<ThreadReference> frozen = threads(debugged, pattern).toList();
         assertThat(frozen).as(pattern).isNotEmpty();
         frozen.forEach(ThreadReference::suspend);

@@ -64,7 +64,7 @@ class ProgressIT {
 
         gate.countDown();
         warren.deadLetters().redrive(shop.awaitDeadLetters(1).getFirst().id(), false, "test");
-        await().until(() -> progress(warren).equals("yes"));
+        await().until(() -> progress(warren).equals("up"));
         assertThat(gauge("warren.work.stalled", "held")).isZero();
     }
 

@@ -119,7 +119,7 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
                 "deadLetters",
                 database.select("select count(*) from dead_letters").getFirst());
         if (!lossy) {
-            expected.put("progress", "yes");
+            expected.put("progress", "up");
         }
         Map<String, Object> health = warren.health();
         var wrong = new ArrayList<String>();

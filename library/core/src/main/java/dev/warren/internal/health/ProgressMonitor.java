@@ -145,7 +145,7 @@ public final class ProgressMonitor implements AutoCloseable {
     /** Adds its entries to the service's health details. Never blocks. */
     public void describe(Map<String, Object> health) {
         String stall = describeStalls(unfinished());
-        health.put("progress", stall.isEmpty() ? "yes" : "stalled: " + stall);
+        health.put("progress", stall.isEmpty() ? "up" : "stalled: " + stall);
         var ages = new LinkedHashMap<String, Long>();
         for (Kind kind : Kind.values()) {
             ages.put(kind.label(), oldest(kind).toSeconds());
