@@ -38,8 +38,11 @@ class ChurnIT {
     void instances_of_a_service_die_freeze_and_come_and_no_idempotent_request_fails(Rig rig) throws Exception {
         var service = "user-service";
         Stream.of(1, 2).forEach(more -> rig.add(service).launch());
-        churn(rig, List.of(service), Duration.ZERO);
-        rig.instances(service).stream().skip(1).forEach(rig::remove);
+        try {
+            churn(rig, List.of(service), Duration.ZERO);
+        } finally {
+            rig.instances(service).stream().skip(1).forEach(rig::remove);
+        }
         rig.awaitReady();
     }
 

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Idempotent requests for every service through one edge, at an even pace that no trouble slows down. Whatever is answered otherwise
- * than it should be is written down.
+ * Sends idempotent requests for every service through one gateway at an even rate, and records each unexpected response.
  */
 final class Visitors implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -28,6 +28,13 @@ final class Visitors implements AutoCloseable {
     /** So that no instance is cold when the pace is set, and the machine has time for all of them. */
     private static final int WARM_UP = 400;
 
+    /**
+     * More than a frozen instance holds up. Without a limit, a machine that is too slow for the rate queues requests
+     * until they time out, whether or not an instance fails.
+     */
+    private static final int MAX_IN_FLIGHT = 50;
+
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private final Edge edge;
     private final Load load;
     private final List<String> paths = new ArrayList<>();
@@ -67,7 +74,19 @@ final class Visitors implements AutoCloseable {
         for (int n = 0; n < WARM_UP; n++) {
             ask();
         }
-        pace.scheduleAtFixedRate(() -> threads.execute(this::ask), 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+        pace.scheduleAtFixedRate(this::askWithinLimit, 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+    }
+
+    private void askWithinLimit() {
+        if (inFlight.tryAcquire()) {
+            threads.execute(() -> {
+                try {
+                    ask();
+                } finally {
+                    inFlight.release();
+                }
+            });
+        }
     }
 
     private void ask() {
