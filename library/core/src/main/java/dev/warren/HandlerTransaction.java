@@ -25,7 +25,7 @@ record HandlerTransaction(Invocation invocation, Publisher publisher, Sagas saga
 
     @Override
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException {
-        return sagas.start(connection(), saga, data);
+        return publisher.checked(connection(), it -> sagas.start(it, saga, data));
     }
 
     @Override

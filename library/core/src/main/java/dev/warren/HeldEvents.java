@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -72,18 +73,23 @@ public final class HeldEvents {
     }
 
     private List<Wait> waits(int limit) throws SQLException {
-        return Sql.select(database, AWAITED, this::waitOf, limit);
+        return Sql.select(database, AWAITED, this::waitOf, limit).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    private Wait waitOf(Row row) throws SQLException {
+    private Optional<Wait> waitOf(Row row) throws SQLException {
         var properties = WireProperties.read(row.bytes("properties"));
+        if (Recipient.isOfAnotherService(participant, properties)) {
+            return Optional.empty();
+        }
         var recipient = Recipient.of(participant, properties);
         UUID inboxId = row.id("inbox_id");
         UUID event = Predecessors.ids(properties).stream()
                 .filter(id -> recipient.inboxId(id).equals(inboxId))
                 .findFirst()
                 .orElse(inboxId);
-        return new Wait(recipient, new Awaited(event, row.time("held_at")));
+        return Optional.of(new Wait(recipient, new Awaited(event, row.time("held_at"))));
     }
 
     /**
@@ -118,7 +124,9 @@ public final class HeldEvents {
                 .filter(HandlerDefinition::ordered)
                 .map(it -> new Turns(participant, it.givenName()).orderedType(it.type()))
                 .collect(Collectors.toSet());
-        var before = Sql.transact(database, Turns::types).keySet();
+        var before = Sql.transact(database, Turns::types).keySet().stream()
+                .filter(new Turns(participant)::isOwnType)
+                .collect(Collectors.toSet());
         var names = new Sql.Values("text", types.toArray());
         if (!before.containsAll(types)) {
             awaitBroker.run();
@@ -128,8 +136,8 @@ public final class HeldEvents {
                     it -> Sql.update(it, insert, names, clock.instant().truncatedTo(ChronoUnit.MILLIS)));
         }
         if (!types.containsAll(before)) {
-            Sql.transact(
-                    database, it -> Sql.update(it, "delete from /*warren.*/ordered_types where type <> all(?)", names));
+            String delete = "delete from /*warren.*/ordered_types where type = any(?) and type <> all(?)";
+            Sql.transact(database, it -> Sql.update(it, delete, new Sql.Values("text", before.toArray()), names));
             for (var wait : waits(Integer.MAX_VALUE)) {
                 release(wait.recipient(), wait.awaited().event());
             }

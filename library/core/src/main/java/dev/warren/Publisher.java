@@ -45,6 +45,7 @@ final class Publisher {
     private final Set<Class<?>> ordered;
     private final Contract<Object> contract;
     private final CommitWatcher commits;
+    private final CallersTransaction checks;
     private final Schema schema;
     private final Clock clock;
     private final Duration claimAge;
@@ -65,7 +66,7 @@ final class Publisher {
             EventMessages<Object> messages,
             Description service,
             CommitWatcher commits,
-            Schema schema,
+            CallersTransaction checks,
             Clock clock,
             Duration claimAge,
             Consumer<List<Message>> relay) {
@@ -74,7 +75,8 @@ final class Publisher {
         this.ordered = service.ordered();
         this.contract = service.contract();
         this.commits = commits;
-        this.schema = schema;
+        this.checks = checks;
+        this.schema = checks.schema();
         this.clock = clock;
         this.claimAge = claimAge;
         this.relay = relay;
@@ -121,11 +123,13 @@ final class Publisher {
                 causation(cause),
                 trace(cause),
                 intercepted(event, headers));
-        if (ordered.contains(event.getClass())) {
-            message =
-                    Predecessors.name(schema.on(transaction), contract.subject().apply(event), message, now);
-        }
-        store(transaction, message, said, cause);
+        checks.write(transaction, it -> {
+            var named = ordered.contains(event.getClass())
+                    ? Predecessors.name(schema.on(it), contract.subject().apply(event), message, now)
+                    : message;
+            store(it, named, said, cause);
+            return named;
+        });
     }
 
     /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
@@ -144,11 +148,11 @@ final class Publisher {
                 .erase(schema.on(transaction), erased.stream().toList(), event.at());
         ReportedTransaction report = reported.get(Schema.unwrap(transaction));
         if (report != null) {
-            report.insert(message, event.at());
+            report.insert(checks, message, event.at());
             FailPoint.BEFORE_CALLERS_COMMIT.reached();
             return;
         }
-        outbox.insertNew(schema.on(transaction), message, event.at());
+        checks.insert(transaction, message, event.at(), "true");
         if (cause != null && cause.transaction() == Schema.unwrap(transaction)) {
             cause.stored(message);
         } else {
@@ -161,8 +165,14 @@ final class Publisher {
     UUID publishAt(
             Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
             throws SQLException {
-        return storeUntil(
-                due, transaction, ids.generate(), event, causation(cause), trace(cause), intercepted(event, headers));
+        var all = intercepted(event, headers);
+        return checked(
+                transaction, it -> storeUntil(due, it, ids.generate(), event, causation(cause), trace(cause), all));
+    }
+
+    /** Runs work on Warren's tables in the caller's transaction, unless that is read-only or on another database. */
+    <T> T checked(Connection transaction, Sql.Work<T> work) throws SQLException {
+        return checks.checkAndWrite(transaction, work);
     }
 
     private static @Nullable UUID causation(@Nullable Invocation cause) {
@@ -209,7 +219,7 @@ final class Publisher {
 
     /** Whether it was there and not due yet. */
     boolean cancel(Connection transaction, UUID id) throws SQLException {
-        return outbox.cancel(schema.on(transaction), id, clock.instant());
+        return checked(transaction, it -> outbox.cancel(schema.on(it), id, clock.instant()));
     }
 
     private Message write(

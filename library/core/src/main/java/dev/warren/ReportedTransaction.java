@@ -7,7 +7,6 @@ import static org.postgresql.core.TransactionState.OPEN;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
-import dev.warren.messaging.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -67,9 +66,9 @@ public final class ReportedTransaction implements AutoCloseable {
     }
 
     /** Stores a message in the outbox, and keeps it until the commit. */
-    void insert(Message message, Instant now) throws SQLException {
+    void insert(CallersTransaction checks, Message message, Instant now) throws SQLException {
         intact &= hasMarker(messages.isEmpty() ? "off" : "on");
-        intact &= Outbox.insertReturning(connection, message, now, RETURNING, row -> row.flag("outside_savepoints"));
+        intact &= checks.insert(connection, message, now, RETURNING);
         bytes += message.body().length;
         if (messages.size() < MAX_KEPT && bytes <= MessageSize.room()) {
             messages.add(message);

@@ -49,7 +49,9 @@ final class ServiceParts {
                 messages,
                 service,
                 commits,
-                Schema.of(infrastructure.database()),
+                new CallersTransaction(
+                        Schema.of(infrastructure.database()),
+                        () -> messaging.runtime().flatMap(it -> it.owner().location())),
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 relay);
@@ -115,7 +117,7 @@ final class ServiceParts {
 
     HeldEvents heldEvents() {
         return new HeldEvents(
-                service.participant(),
+                messaging.participant(),
                 definitions,
                 infrastructure.database(),
                 messaging.runtime().orElseThrow(),

@@ -30,6 +30,9 @@ public final class Tables {
             insert into messaging_schema_history values (1, '%s', 'by script', 'BASELINE', 'by script', null, current_user, now(), 0, true);
             """;
 
+    /** No service of an earlier release can be using new tables. */
+    private static final String ADMIT_NO_GUESTS = "delete from warren_services where name = '*';\n";
+
     private Tables() {}
 
     /**
@@ -51,6 +54,7 @@ public final class Tables {
                             .formatted(scripts.size(), after));
         }
         return String.join("\n", scripts.subList(Integer.parseInt(after), scripts.size()))
+                + (Integer.parseInt(after) == 0 ? ADMIT_NO_GUESTS : "")
                 + HISTORY.formatted(scripts.size());
     }
 

@@ -144,7 +144,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return parts.sagas.operations.start(transaction, saga, data);
+        return publisher.checked(transaction, it -> parts.sagas.operations.start(it, saga, data));
     }
 
     /**
@@ -156,7 +156,7 @@ public final class Warren implements AutoCloseable {
      */
     public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
             throws SQLException {
-        return parts.sagas.operations.cancel(transaction, saga, key, reason);
+        return publisher.checked(transaction, it -> parts.sagas.operations.cancel(it, saga, key, reason));
     }
 
     /** Returns access to the instances of the service's sagas, to list, forecast, retry or cancel them. */
@@ -197,7 +197,8 @@ public final class Warren implements AutoCloseable {
      * recorded as the event's cause.
      *
      * @param transaction a connection to the service's database, which the caller or {@link #transact} commits
-     * @throws IllegalStateException if the connection is in auto-commit mode
+     * @throws IllegalStateException if the connection is in auto-commit mode, is read-only, or is on another database
+     *     or schema than Warren's tables
      * @throws IllegalArgumentException if the event's class was not passed to {@link WarrenBuilder#publishes}
      * @throws dev.warren.messaging.broker.MessageTooLargeException if the body exceeds 16 MiB or the headers are too
      *     large

@@ -464,6 +464,11 @@ public final class Messaging implements AutoCloseable {
     }
 
     @API(status = API.Status.INTERNAL)
+    public Participant participant() {
+        return served(participant);
+    }
+
+    @API(status = API.Status.INTERNAL)
     public ProgressMonitor progress() {
         return progress;
     }
@@ -579,6 +584,7 @@ public final class Messaging implements AutoCloseable {
             served(deadLetters).close();
             served(retryQueues).close();
             runtime.stop();
+            runtime.owner().close();
         }
     }
 }

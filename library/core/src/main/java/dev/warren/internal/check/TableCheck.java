@@ -1,5 +1,7 @@
 package dev.warren.internal.check;
 
+import dev.warren.internal.owner.TableOwner;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.migrations.Migrations;
@@ -15,12 +17,8 @@ import org.jspecify.annotations.Nullable;
  * identity columns, which need no privilege.
  */
 final class TableCheck {
-    /** The newest migration, and the tables that exist after it. */
-    static final int VERSION = 9;
-
-    static final List<String> TABLES = List.of("""
-            inbox outbox publishing suspects dead_letters dead_letter_audit redrives erased_subjects caught_up
-            ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit""".split("\\s"));
+    /** The newest migration. */
+    static final int VERSION = 10;
 
     private static final String HISTORY = "messaging_schema_history";
     private static final String PRIVILEGE = "DATABASE_PRIVILEGE";
@@ -81,7 +79,7 @@ final class TableCheck {
             findings.notChecked("the tables and migrations", "their schema cannot be used");
             return;
         }
-        var names = new Sql.Values("text", TABLES.toArray());
+        var names = new Sql.Values("text", Schema.TABLES.toArray());
         List<Table> tables = select(EXISTING, TableCheck::table, schema, names);
         boolean hasHistory = !select(
                         EXISTING, TableCheck::table, schema, new Sql.Values("text", new Object[] {HISTORY}))
@@ -99,6 +97,13 @@ final class TableCheck {
                 migrations.checkApplicationRole();
             } catch (MigrationsRefused e) {
                 findings.add(PRIVILEGE, String.valueOf(e.getMessage()));
+            }
+        }
+        if (!findings.has(PRIVILEGE) && tables.stream().anyMatch(it -> it.name().equals("warren_services"))) {
+            var owner = new TableOwner(deployment.service(), deployment.database());
+            for (String problem : RolledBack.run(deployment.database(), owner::problems)) {
+                String[] parts = problem.split(": ", 2);
+                findings.add(parts[0], parts[1]);
             }
         }
         try {
@@ -139,14 +144,14 @@ final class TableCheck {
                         .getFirst()
                 : 0;
         if (version >= VERSION) {
-            TABLES.stream()
+            Schema.TABLES.stream()
                     .filter(name -> tables.stream().noneMatch(it -> it.name().equals(name)))
                     .forEach(name -> findings.add(
                             "MISSING_TABLE",
                             "the table %s.%s is missing, and no migration creates it again. Restore it"
                                     .formatted(schema, name)));
         } else {
-            var names = new Sql.Values("text", TABLES.toArray());
+            var names = new Sql.Values("text", Schema.TABLES.toArray());
             Sql.select(migrator, MIGRATOR, row -> migrator(row, place, version), names, place.role(), schema);
         }
         return version;

@@ -2,25 +2,33 @@ package dev.warren.internal.schema;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.jdbc.TableMarkers;
 import dev.warren.messaging.database.Forwarding;
 import dev.warren.messaging.database.JdbcTransactions;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The database schema of Warren's tables. Warren's statements have an SQL comment, {@link #MARKER}, before each of those
- * tables. By default they are sent unchanged and use the search path. A connection {@linkplain #on(Connection) with a
+ * tables. By default they use the search path. A connection {@linkplain #on(Connection) with a
  * schema} replaces the comment, so it leaves the application's statements and its session as they are.
  *
  * @param name null for the search path
  */
 @API(status = INTERNAL)
 public record Schema(@Nullable String name) {
-    public static final String MARKER = "/*warren.*/";
+    public static final String MARKER = TableMarkers.MARKER;
+
+    /** Warren's tables after the newest migration, except for the history of migrations. */
+    public static final List<String> TABLES = List.of("""
+            inbox outbox publishing suspects dead_letters dead_letter_audit redrives erased_subjects caught_up
+            ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit
+            warren_services""".split("\\s"));
 
     private interface Wrapper {
         Object wrapped();
@@ -75,6 +83,7 @@ public record Schema(@Nullable String name) {
         return switch (call.name()) {
             case "wrapped" -> call.target();
             case "warrenSchema" -> this;
+            case "isWrapperFor" -> call.arguments()[0] == TableMarkers.Resolving.class ? Boolean.TRUE : call.proceed();
             case "getConnection" -> call.proceed() instanceof Connection connection ? on(connection) : null;
             case "prepareStatement" -> {
                 call.arguments()[0] = resolve((String) call.arguments()[0]);

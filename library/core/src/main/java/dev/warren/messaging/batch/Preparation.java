@@ -1,6 +1,7 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.log.ProblemLog;
+import dev.warren.internal.schema.NameClashException;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
@@ -75,7 +76,7 @@ final class Preparation {
                         .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e) + remedy(e));
                 failures.occurred(reason, "Database setup failed and will be retried: " + reason);
                 trouble = reason;
-                if (e instanceof UnsupportedDatabaseException) {
+                if (e instanceof UnsupportedDatabaseException || e instanceof NameClashException) {
                     refused.complete(null);
                 }
             }

@@ -10,6 +10,7 @@ import dev.warren.internal.consume.Route;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.outage.ConsumerGate;
+import dev.warren.internal.owner.TableOwner;
 import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.messaging.Commands;
@@ -45,6 +46,7 @@ import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Span;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +89,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Participant participant;
     private final Resources resources;
     private final Preparation preparation;
+    private final TableOwner owner;
     private final Link consuming;
     private final Relay relay;
     private final OutboxSweep sweep;
@@ -165,6 +168,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         Database database = Database.of(resources.transactions());
         this.participant = participant;
         this.resources = resources;
+        owner = new TableOwner(participant, resources.database());
         preparation = new Preparation(new Migrations(resources.database(), configuration.migrations()));
         consuming = resources.links().consuming();
         relay = new Relay(
@@ -416,12 +420,21 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     private void run(Waits.Task prepared) throws InterruptedException {
         // Messages are consumed only once there is a database that can take them.
-        preparation.run(stopping, () -> handlers.isPresent() ? handlers.get().checkStoredState() : List.of());
+        preparation.run(stopping, this::checkTables);
         prepared.run();
         open();
         sweeping.start();
         deciding.ifPresent(Thread::start);
         listen();
+    }
+
+    private List<String> checkTables() throws SQLException {
+        List<String> problems = owner.register();
+        return problems.isEmpty() && handlers.isPresent() ? handlers.get().checkStoredState() : problems;
+    }
+
+    public TableOwner owner() {
+        return owner;
     }
 
     /** From the queue, at once or as soon as the service has caught up with what was said before it came. */

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.TableMarkers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -79,7 +80,7 @@ public final class Pipeline {
         waiting.clear();
         // On a line of its own, so that a comment at the end of a statement cannot hide the semicolon.
         try (var statement =
-                target.prepareStatement(calls.stream().map(it -> it.sql).collect(joining("\n;")))) {
+                TableMarkers.prepare(target, calls.stream().map(it -> it.sql).collect(joining("\n;")))) {
             Sql.bind(
                     statement,
                     calls.stream().flatMap(it -> Arrays.stream(it.values)).toArray());

@@ -3,6 +3,7 @@ package dev.warren.messaging.database;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.TableMarkers;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -107,7 +108,7 @@ public final class Sql {
         if (connection instanceof Pipeline.Pipelined pipelined) {
             return pipelined.pipeline().add(sql, null, values).count();
         }
-        try (var statement = connection.prepareStatement(sql)) {
+        try (var statement = TableMarkers.prepare(connection, sql)) {
             bind(statement, values);
             return statement.executeUpdate();
         } catch (SQLException e) {
@@ -155,7 +156,7 @@ public final class Sql {
         if (connection instanceof Pipeline.Pipelined pipelined) {
             return pipelined.pipeline().add(sql, reader, values).get();
         }
-        try (var statement = connection.prepareStatement(sql)) {
+        try (var statement = TableMarkers.prepare(connection, sql)) {
             return read(statement, reader, values);
         } catch (SQLException e) {
             Availability.discardIfReadOnly(connection, e);
@@ -172,7 +173,7 @@ public final class Sql {
     public static <T> List<T> selectBytes(
             Connection connection, String sql, int atOnce, Reader<T> reader, @Nullable Object... values)
             throws SQLException {
-        try (var statement = connection.prepareStatement(sql)) {
+        try (var statement = TableMarkers.prepare(connection, sql)) {
             preferBinary(statement);
             statement.setFetchSize(atOnce);
             return read(statement, reader, values);

@@ -1,6 +1,7 @@
 package dev.warren.messaging.deadletters;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Row;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The table of dead letters. Stateless; the caller owns the transaction. */
 final class DeadLetterRows {
@@ -32,11 +34,16 @@ final class DeadLetterRows {
     /** A copy that arrives twice changes nothing; a failure after a redrive, or after anything else, opens the row again. */
     private static final String STORE = REOPEN + " where excluded.last_failed_at > dead_letters.last_failed_at";
 
+    /** Leaves out the rows of other services in shared tables. A redrive would send them to this service's queue. */
+    private static final String IS_OWN = """
+            not exists (select from /*warren.*/warren_services
+                        where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) and\s""";
+
     /** With no more of the body than somebody wants to see. */
     private static final String SELECT = """
             select id, message_id, type, reason, handler, attempts, first_failed_at, last_failed_at, status, version, properties,
                    substring(body, 1, %s) as shown, octet_length(body) as size
-            from /*warren.*/dead_letters where\s""";
+            from /*warren.*/dead_letters where\s""" + IS_OWN;
 
     /** Their properties may have 128 KiB each. */
     private static final int ROWS_AT_ONCE = 16;
@@ -52,8 +59,8 @@ final class DeadLetterRows {
     /** What was sent back and is in the inbox was handled. So was an unpublished event that has left the outbox. */
     private static final String SETTLE = """
             update /*warren.*/dead_letters set status = 'HANDLED', version = version + 1
-            where status = 'REDRIVEN' and case when handler = ?
-                then not exists (select from /*warren.*/outbox where outbox.id = dead_letters.id) else %s end""".formatted(IS_IN_INBOX);
+            where %s status = 'REDRIVEN' and case when handler = ?
+                then not exists (select from /*warren.*/outbox where outbox.id = dead_letters.id) else %s end""".formatted(IS_OWN, IS_IN_INBOX);
 
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
@@ -109,7 +116,7 @@ final class DeadLetterRows {
     }
 
     void settle(Connection transaction) throws SQLException {
-        Sql.update(transaction, SETTLE, unpublished.label(), Recipient.labelPrefix(participant));
+        Sql.update(transaction, SETTLE, participant.name(), unpublished.label(), hashedLabels());
     }
 
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
@@ -120,13 +127,12 @@ final class DeadLetterRows {
     /** Returns a parked dead letter, with its whole body, if a message with its id has been handled. */
     List<DeadLetter> findDuplicate(Connection connection, UUID id) throws SQLException {
         String condition = "id = ? and status = 'PARKED' and " + IS_IN_INBOX;
-        return select(
-                connection,
-                Integer.MAX_VALUE,
-                condition,
-                DeadLetterRows::whole,
-                id,
-                Recipient.labelPrefix(participant));
+        return select(connection, Integer.MAX_VALUE, condition, DeadLetterRows::whole, id, hashedLabels());
+    }
+
+    /** Returns how the labels begin whose inbox ids are derived from the message ids. */
+    private String hashedLabels() {
+        return Guests.include(participant) ? participant.name() : Recipient.labelPrefix(participant);
     }
 
     /** With its whole body, and so that nobody else changes it before the transaction ends. */
@@ -144,21 +150,27 @@ final class DeadLetterRows {
         return select(transaction, 0, page, DeadLetterRows::listed, values.toArray());
     }
 
-    private static List<DeadLetter> select(
+    private List<DeadLetter> select(
             Connection connection, int shown, String condition, Sql.Reader<DeadLetter> reader, Object... values)
             throws SQLException {
-        return Sql.selectBytes(connection, SELECT.formatted(shown) + condition, ROWS_AT_ONCE, reader, values);
+        return Sql.selectBytes(connection, SELECT.formatted(shown) + condition, ROWS_AT_ONCE, reader, own(values));
+    }
+
+    /** Returns the values for {@link #IS_OWN} and the condition after it. */
+    private Object[] own(Object... values) {
+        return Stream.concat(Stream.of(participant.name()), Stream.of(values)).toArray();
     }
 
     List<UUID> ids(Connection connection, Filter filter) throws SQLException {
-        String select = "select id from /*warren.*/dead_letters where " + MATCHING + " order by id";
+        String select = "select id from /*warren.*/dead_letters where " + IS_OWN + MATCHING + " order by id";
         return Sql.select(
-                connection, select, row -> row.id("id"), matching(filter).toArray());
+                connection, select, row -> row.id("id"), own(matching(filter).toArray()));
     }
 
     long count(Connection connection, Status status) throws SQLException {
-        String count = "select count(*) from /*warren.*/dead_letters where status = ?";
-        return Sql.select(connection, count, row -> row.number("count"), status).getFirst();
+        String count = "select count(*) from /*warren.*/dead_letters where " + IS_OWN + "status = ?";
+        return Sql.select(connection, count, row -> row.number("count"), own(status))
+                .getFirst();
     }
 
     void set(Connection transaction, UUID id, Status status) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.TableMarkers;
 import dev.warren.internal.schema.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
@@ -57,7 +58,7 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
     /** Commits, begins the next transaction and inserts a row in it, all in one round trip. */
     static Claim afterCommit(Connection connection, Task task, String session, Instant now) throws SQLException {
         String marker = marker(session, task);
-        try (var statements = connection.prepareStatement("commit; begin; " + InboxInsert.ONE + MARK)) {
+        try (var statements = TableMarkers.prepare(connection, "commit; begin; " + InboxInsert.ONE + MARK)) {
             statements.setObject(1, now.atOffset(ZoneOffset.UTC));
             statements.setObject(2, task.inboxId());
             statements.setString(3, marker);

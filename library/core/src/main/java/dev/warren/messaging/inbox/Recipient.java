@@ -3,6 +3,7 @@ package dev.warren.messaging.inbox;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Headers;
 import java.nio.ByteBuffer;
@@ -52,17 +53,28 @@ public record Recipient(Participant service, @Nullable String name) {
 
     /** The id under which this recipient records a message in the inbox. */
     public UUID inboxId(UUID message) {
-        if (name == null) {
+        if (usesMessageIds()) {
             return message;
         }
         var hash = ByteBuffer.wrap(sha256().digest((label() + " " + message).getBytes(StandardCharsets.UTF_8)));
         return new UUID(hash.getLong(), hash.getLong());
     }
 
+    /** Only one recipient in a set of tables can use the ids as they are. */
+    private boolean usesMessageIds() {
+        return name == null && !Guests.include(service);
+    }
+
+    /** Returns whether a {@link #label} is that of another service, as it can be in shared tables. */
+    public static boolean isOfAnotherService(Participant service, BasicProperties properties) {
+        String label = Headers.text(properties, HEADER);
+        return label != null && !(label + "/").startsWith(labelPrefix(service));
+    }
+
     /** Distinguishes the dead letters of one message id: by body, and by handler. */
     public byte[] bodyHash(byte[] body) {
         var digest = sha256();
-        if (name != null) {
+        if (!usesMessageIds()) {
             digest.update((label() + " ").getBytes(StandardCharsets.UTF_8));
         }
         return digest.digest(body);

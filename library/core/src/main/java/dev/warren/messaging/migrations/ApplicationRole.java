@@ -1,5 +1,7 @@
 package dev.warren.messaging.migrations;
 
+import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ record ApplicationRole(
             select current_user as name,
                    has_schema_privilege(current_schema(), 'create')
                        or coalesce(bool_or(pg_has_role(relowner, 'member')), false) as may_define,
-                   string_agg(relname, ', ' order by relname) filter (where not (
+                   string_agg(relname, ', ' order by relname) filter (where (? or relname = any(?) and oid = to_regclass(/*warren.*/'' || quote_ident(relname))) and not (
                        has_table_privilege(oid, 'select') and has_table_privilege(oid, 'insert')
                        and has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))) as withheld
             from pg_class
@@ -27,12 +29,18 @@ record ApplicationRole(
               and relowner = (select relowner from pg_class where oid = to_regclass(/*warren.*/'inbox'))
               and relname not like '%\\_schema\\_history'""";
 
-    static ApplicationRole of(Connection connection) throws SQLException {
-        try (var statement = connection.prepareStatement(SQL);
-                var row = statement.executeQuery()) {
-            row.next();
-            return new ApplicationRole(row.getString("name"), row.getBoolean("may_define"), row.getString("withheld"));
-        }
+    /** @param migratesApplication whether Warren also creates the application's tables, and so answers for them */
+    static ApplicationRole of(Connection connection, boolean migratesApplication) throws SQLException {
+        return Sql.select(
+                        connection,
+                        SQL,
+                        row -> new ApplicationRole(
+                                row.text("name"),
+                                row.flag("may_define"),
+                                row.columns().getString("withheld")),
+                        migratesApplication,
+                        new Sql.Values("text", Schema.TABLES.toArray()))
+                .getFirst();
     }
 
     /** @throws MigrationsRefused {@code TABLES_WITHHELD}, {@code MORE_THAN_DML} */

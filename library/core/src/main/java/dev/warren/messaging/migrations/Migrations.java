@@ -4,8 +4,10 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.schema.NameClashException;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import org.apiguardian.api.API;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.output.MigrateResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,11 @@ public final class Migrations {
 
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final String LOCK_NOT_AVAILABLE = "55P03";
+
+    private static final String DUPLICATE_TABLE = "42P07";
+
+    /** Follows the migrations of new tables, which no service of an earlier release can be using. */
+    private static final String ADMIT_NO_GUESTS = "delete from /*warren.*/warren_services where name = '*'";
 
     private final DataSource database;
     private final MigrationsConfiguration settings;
@@ -68,6 +76,7 @@ public final class Migrations {
      *
      * @throws MigrationsRefused {@code NOT_THE_OWNER}, {@code TABLES_WITHHELD}, {@code MORE_THAN_DML}: roles have to be changed first
      * @throws UnsupportedDatabaseException {@code NOT_POSTGRESQL}
+     * @throws NameClashException {@code TABLE_NAME_IN_USE}
      * @throws MigrationsDelayed {@code TABLE_IN_USE}: to be called again
      * @throws RuntimeException Flyway's own and the pool's, when the database cannot be reached or a migration fails
      */
@@ -86,7 +95,8 @@ public final class Migrations {
     /** @throws MigrationsRefused {@code TABLES_WITHHELD}, {@code MORE_THAN_DML} */
     public void checkApplicationRole() throws SQLException {
         try (var borrowed = BorrowedConnection.forReading(database)) {
-            ApplicationRole.of(borrowed.connection()).check(settings.byOwnerOnly());
+            ApplicationRole.of(borrowed.connection(), series.contains(OF_THE_SERVICE))
+                    .check(settings.byOwnerOnly());
         }
     }
 
@@ -104,6 +114,7 @@ public final class Migrations {
             if (!"PostgreSQL".equals(product)) {
                 throw new UnsupportedDatabaseException(product);
             }
+            SchemaCheck.requireFreeNames(connection, Schema.of(database));
             SchemaCheck.warnOfOtherTables(connection, Schema.of(database));
         }
     }
@@ -121,7 +132,13 @@ public final class Migrations {
     private void migrateInTurn(DataSource as) throws SQLException {
         var turn = Turn.await(as);
         try {
-            series.forEach(it -> migrate(as, it));
+            for (Series scripts : series) {
+                MigrateResult result = migrate(as, scripts);
+                if (scripts.equals(OF_THE_RUNTIME)
+                        && result.migrations.stream().anyMatch(it -> "001".equals(it.version))) {
+                    Sql.transact(as, it -> Sql.update(it, Schema.of(database).resolve(ADMIT_NO_GUESTS)));
+                }
+            }
         } finally {
             turn.end();
         }
@@ -132,11 +149,11 @@ public final class Migrations {
         return Optional.of(underway).filter(it -> !it.isEmpty());
     }
 
-    private void migrate(DataSource as, Series scripts) {
+    private MigrateResult migrate(DataSource as, Series scripts) {
         var locks = new ShortLocks();
         String schema = scripts.equals(OF_THE_RUNTIME) ? Schema.of(database).name() : null;
         try {
-            Flyway.configure()
+            return Flyway.configure()
                     .defaultSchema(schema)
                     .dataSource(as)
                     .locations(scripts.location())
@@ -156,6 +173,9 @@ public final class Migrations {
             throw refusal(e, LOCK_NOT_AVAILABLE)
                     .<RuntimeException>map(it -> locks.delay())
                     .or(() -> refusal(e, INSUFFICIENT_PRIVILEGE).map(this::notTheOwner))
+                    .or(() -> refusal(e, DUPLICATE_TABLE)
+                            .filter(it -> scripts.equals(OF_THE_RUNTIME))
+                            .map(it -> new NameClashException(Failures.reason(it))))
                     .orElse(e);
         }
     }

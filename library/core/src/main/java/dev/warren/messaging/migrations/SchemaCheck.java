@@ -1,5 +1,6 @@
 package dev.warren.messaging.migrations;
 
+import dev.warren.internal.schema.NameClashException;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -8,7 +9,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices a changed {@code messaging.schema}, after which unsent events and waiting sagas would stay behind. */
+/** Checks the place where Warren is about to create its tables. */
 final class SchemaCheck {
     private static final Logger log = LoggerFactory.getLogger(Migrations.class);
 
@@ -17,9 +18,27 @@ final class SchemaCheck {
             where relname = 'messaging_schema_history' and to_regclass(/*warren.*/'messaging_schema_history') is null
             order by nspname""";
 
+    /** Looks along the whole search path, because a new table would hide one in a later schema from the application. */
+    private static final String CLASHES = """
+            select name from unnest(?::text[]) as name
+            where to_regclass(/*warren.*/'' || name) is not null and to_regclass(/*warren.*/'messaging_schema_history') is null
+            order by name""";
+
     private SchemaCheck() {}
 
-    /** Only warns, because the other tables may belong to another service. */
+    /** @throws NameClashException if the application already has a table that Warren would create */
+    static void requireFreeNames(Connection connection, Schema schema) throws SQLException {
+        var names = new Sql.Values("text", Schema.TABLES.toArray());
+        List<String> clashes = Sql.select(connection, schema.resolve(CLASHES), row -> row.text("name"), names);
+        if (!clashes.isEmpty()) {
+            throw new NameClashException("the application already has tables named " + clashes);
+        }
+    }
+
+    /**
+     * Notices a changed {@code messaging.schema}, after which unsent events and waiting sagas would stay behind. Only
+     * warns, because the other tables may belong to another service.
+     */
     static void warnOfOtherTables(Connection connection, Schema schema) throws SQLException {
         List<String> others = Sql.select(connection, schema.resolve(ELSEWHERE), row -> row.text("nspname"));
         if (!others.isEmpty()) {

@@ -90,6 +90,9 @@ public final class HeldEventSweep {
         var types = Sql.transact(database, Turns::types);
         var missing = new ArrayList<UUID>();
         for (Held held : page) {
+            if (Recipient.isOfAnotherService(service, held.properties())) {
+                continue;
+            }
             var turns =
                     new Turns(service, Recipient.of(service, held.properties()).name());
             var since = turns.orderedTypes(types);

@@ -3,6 +3,7 @@ package dev.warren.messaging.ordering;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -56,7 +58,9 @@ public record Turns(Participant participant, @Nullable String handler) {
     private static final String STANDING = """
             with letters as (
                 select status from /*warren.*/dead_letters
-                where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? end)
+                where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? and not exists (
+                    select from /*warren.*/warren_services
+                    where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) end)
             select case
                 when exists (select from /*warren.*/inbox where message_id = named) then 'DONE'
                 when exists (select from /*warren.*/held_events where message_id = named::text)
@@ -169,6 +173,7 @@ public record Turns(Participant participant, @Nullable String handler) {
                         Recipient.labelPrefix(participant),
                         recipient().label(),
                         handler == null,
+                        participant.name(),
                         recipient().inboxId(event.id()))
                 .getFirst();
     }
@@ -179,7 +184,15 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     /** The row of {@code ordered_types} that says that this handler consumes a type in order. */
     public String orderedType(String type) {
+        if (Guests.include(participant)) {
+            return Recipient.labelPrefix(participant) + Objects.requireNonNullElse(handler, "") + " " + type;
+        }
         return handler == null ? type : handler + " " + type;
+    }
+
+    /** Returns whether a row of {@code ordered_types} belongs to this service and not to one that shares its tables. */
+    public boolean isOwnType(String row) {
+        return Guests.include(participant) ? row.startsWith(Recipient.labelPrefix(participant)) : !row.contains("/");
     }
 
     Map<String, Instant> orderedTypes(Map<String, Instant> ofAllHandlers) {

@@ -44,6 +44,10 @@ public class Outbox {
     private static final String INSERT_NEW =
             "insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at) values (?, ?, ?, ?, ?, ?, ?)";
 
+    private static final String INSERT_IF = """
+            insert into /*warren.*/outbox (id, exchange, routing_key, properties, body, said_at, claimed_at)
+            select ?::uuid, ?::text, ?::text, ?::bytea, ?::bytea, ?::timestamptz, ?::timestamptz where\s""";
+
     /** For one alone, which is cheaper so, and for large ones: an array would hold all of them in memory once more. */
     private static final String INSERT_ONE = INSERT_NEW + " on conflict (id) do nothing";
 
@@ -121,6 +125,22 @@ public class Outbox {
             throws SQLException {
         return Sql.select(transaction, INSERT_NEW + " returning " + expressions, reader, columns(message, now, now))
                 .getFirst();
+    }
+
+    /** Like {@link #insertReturning}, if an SQL condition with one parameter holds. Returns empty if it does not. */
+    public static <T> Optional<T> insertIf(
+            Connection transaction,
+            Message message,
+            Instant now,
+            String condition,
+            Object parameter,
+            String expressions,
+            Sql.Reader<T> reader)
+            throws SQLException {
+        var values = Stream.concat(Stream.of(columns(message, now, now)), Stream.of(parameter));
+        return Sql.select(transaction, INSERT_IF + condition + " returning " + expressions, reader, values.toArray())
+                .stream()
+                .findFirst();
     }
 
     /**
