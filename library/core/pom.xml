@@ -102,6 +102,13 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- For listeners that are suspend functions. -->
+            <groupId>org.jetbrains.kotlinx</groupId>
+            <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+            <version>1.7.3</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>dev.warren</groupId>
             <artifactId>warren-testkit</artifactId>
             <scope>test</scope>

@@ -2,6 +2,9 @@ package dev.warren;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.internal.json.CheckedCodec;
+import dev.warren.internal.json.EventClassCheck;
+import dev.warren.internal.json.Jackson2Codec;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -15,6 +18,7 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,9 +38,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What a service publishes, consumes and answers, as its builder collects it, and what follows from that. */
 final class Description {
+    private static final Logger log = LoggerFactory.getLogger(Description.class);
 
     final String name;
     final Set<Class<?>> published = new LinkedHashSet<>();
@@ -51,14 +58,15 @@ final class Description {
     boolean managesTransactions;
     final Map<Class<?>, EventDefinition> named = new HashMap<>();
     final Map<Class<?>, Events.Upcast> upcasts = new LinkedHashMap<>();
+    final Map<Class<?>, Type> genericTypes = new HashMap<>();
     final Routing routing = new Routing();
     final SagaCatalog sagas = new SagaCatalog();
 
     @Nullable
     Class<?> erasingEvent;
 
-    ObjectMapper json = DefaultJson.mapper();
-    EventCodec codec = new JacksonCodec(json);
+    ObjectMapper json = Jackson2Codec.defaultMapper();
+    EventCodec codec = new JacksonCodec(new Jackson2Codec(json));
 
     Formats requestFormats = new Formats(new JavaTimeModule());
 
@@ -83,9 +91,27 @@ final class Description {
         return definition == null ? EventDefinition.annotated(event) : definition;
     }
 
+    boolean isEvent(Class<?> type) {
+        return named.containsKey(type) || type.isAnnotationPresent(Event.class);
+    }
+
     Events events() {
         var definitions = Stream.concat(published.stream(), consumed.stream()).map(this::definition);
-        return new Events(codec, definitions.toList(), upcasts);
+        return new Events(codec, definitions.toList(), upcasts, genericTypes);
+    }
+
+    /** @throws IllegalArgumentException if the codec would misread an event that the service consumes */
+    void requireReadableEvents() {
+        var routes = participant().routes();
+        if (!(codec instanceof JacksonCodec(CheckedCodec checked))) {
+            genericTypes.values().forEach(it -> log.warn("An EventCodec reads {} without its type arguments", it));
+            return;
+        }
+        for (Class<?> event : consumed) {
+            boolean isForeign = routes.hasSource(definition(event).name());
+            EventClassCheck.consumed(checked, event, genericTypes.getOrDefault(event, event), isForeign);
+        }
+        published.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
     }
 
     Contract<Object> contract() {
@@ -182,7 +208,9 @@ final class Description {
                                         + "another name")
                                 .formatted(handler.name()));
             }
-            if (!first.execution().equals(handler.execution())) {
+            boolean sharesTransactions = handler.execution().batchSize() > 1;
+            if (!first.execution().equals(handler.execution())
+                    || (sharesTransactions && !Objects.equals(first.transactions(), handler.transactions()))) {
                 throw new IllegalArgumentException(
                         "Handler %s has different concurrency, batching or transactions for %s and %s; make them equal, or use two names"
                                 .formatted(handler.name(), first.type(), handler.type()));
@@ -211,7 +239,8 @@ final class Description {
                 handler.execution(),
                 handler.retries(),
                 handler.timeout(),
-                body);
+                body,
+                handler.transactions());
     }
 
     void requireHandlers() {

@@ -1,9 +1,11 @@
 package dev.warren;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.warren.internal.json.CheckedCodec;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.net.URI;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,12 +26,18 @@ final class Events {
 
     private final EventCodec codec;
     private final Map<Class<?>, Upcast> upcasts;
+    private final Map<Class<?>, Type> genericTypes;
     private final Map<Class<?>, EventDefinition> byClass = new HashMap<>();
     private final Map<String, EventDefinition> byName = new LinkedHashMap<>();
     private final Map<String, URI> schemas = new HashMap<>();
     private final Map<String, String> aliases = new HashMap<>();
 
-    Events(EventCodec codec, Collection<EventDefinition> definitions, Map<Class<?>, Upcast> upcasts) {
+    Events(
+            EventCodec codec,
+            Collection<EventDefinition> definitions,
+            Map<Class<?>, Upcast> upcasts,
+            Map<Class<?>, Type> genericTypes) {
+        this.genericTypes = Map.copyOf(genericTypes);
         this.codec = codec;
         this.upcasts = Map.copyOf(upcasts);
         definitions.forEach(this::add);
@@ -108,7 +116,9 @@ final class Events {
 
     private Object deserialize(String name, byte[] body, Class<?> type) {
         try {
-            Object event = codec.read(body, type);
+            Object event = codec instanceof JacksonCodec(CheckedCodec generic)
+                    ? generic.read(body, genericTypes.getOrDefault(type, type))
+                    : codec.read(body, type);
             if (event == null) {
                 throw new IOException("the body is null");
             }

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.HandlerDefinition.Execution;
 import dev.warren.messaging.handlers.Invocation;
@@ -55,6 +56,7 @@ public final class HandlerBuilder<E> {
     private Duration batchTime = Duration.ZERO;
     private @Nullable Retries retries;
     private @Nullable Duration timeout;
+    private @Nullable Transactions ownTransactions;
 
     HandlerBuilder(@Nullable String name, Class<E> event) {
         if (name != null && !NAME.matcher(name).matches()) {
@@ -129,6 +131,15 @@ public final class HandlerBuilder<E> {
         return this;
     }
 
+    /**
+     * Sets how this handler's transactions are started and committed, for example at another isolation level. The
+     * default is the service's {@linkplain WarrenBuilder#transactions way}.
+     */
+    public HandlerBuilder<E> transactions(Transactions transactions) {
+        ownTransactions = Objects.requireNonNull(transactions, "transactions");
+        return this;
+    }
+
     Class<E> event() {
         return event;
     }
@@ -162,9 +173,13 @@ public final class HandlerBuilder<E> {
                     "cannot use batches, because %s; remove the batch size"
                             .formatted(ordered ? "its event is ordered" : "it has no transaction"));
         }
+        if (ownTransactions != null && outside != null) {
+            throw invalid(type, "has no transaction; remove transactions(…)");
+        }
         int threads = outside == null ? concurrency : Math.max(1, concurrency);
         var execution = new Execution(outside == null, threads, batchSize, batchTime);
-        return new HandlerDefinition(name, type, ordered, execution, retries == null ? usual : retries, timeout, body);
+        return new HandlerDefinition(
+                name, type, ordered, execution, retries == null ? usual : retries, timeout, body, ownTransactions);
     }
 
     private IllegalArgumentException invalid(String type, String problem) {

@@ -1,19 +1,18 @@
 package dev.warren;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.messaging.encoding.ZoneIds;
+import dev.warren.internal.json.CheckedCodec;
 import java.io.IOException;
 
-/** Converts events with a Jackson 2 mapper. */
-record JacksonCodec(ObjectMapper mapper) implements EventCodec {
+/** Converts events with one of the codecs that Warren can check. */
+record JacksonCodec(CheckedCodec checked) implements EventCodec {
 
     @Override
     public byte[] write(Object event) throws IOException {
-        return ZoneIds.write(mapper, event);
+        return checked.write(event);
     }
 
     @Override
     public <T> T read(byte[] json, Class<T> type) throws IOException {
-        return type.cast(ZoneIds.read(mapper, json, type));
+        return type.cast(checked.read(json, type));
     }
 }

@@ -9,6 +9,9 @@ import dev.warren.Warren.Handler;
 import dev.warren.internal.check.Deployment;
 import dev.warren.internal.check.DeploymentCheck;
 import dev.warren.internal.check.StartupCheck;
+import dev.warren.internal.json.CheckedCodec;
+import dev.warren.internal.json.EventTypes;
+import dev.warren.internal.json.Jackson2Codec;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -34,6 +37,8 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +49,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -150,7 +156,7 @@ public final class WarrenBuilder {
 
     /**
      * Adds the unnamed handler of an event type, with default options: each event is handled in a separate transaction,
-     * on a thread that is shared with other handlers.
+     * on a thread that is shared with other handlers. A sealed type that is no event stands for the events it permits.
      *
      * @throws IllegalArgumentException if the type already has an unnamed handler
      */
@@ -165,7 +171,7 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the type already has an unnamed handler
      */
     public <E> WarrenBuilder handler(Class<E> event, Consumer<HandlerBuilder<E>> options) {
-        return add(new HandlerBuilder<>(null, event), options);
+        return add(null, event, options);
     }
 
     /**
@@ -177,7 +183,15 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the name is invalid or is already used for this event type
      */
     public <E> WarrenBuilder handler(String name, Class<E> event, Consumer<HandlerBuilder<E>> options) {
-        return add(new HandlerBuilder<>(Objects.requireNonNull(name, "name"), event), options);
+        return add(Objects.requireNonNull(name, "name"), event, options);
+    }
+
+    @SuppressWarnings("unchecked") // a permitted subclass of E is an E
+    private <E> WarrenBuilder add(@Nullable String name, Class<E> type, Consumer<HandlerBuilder<E>> options) {
+        for (Class<?> event : EventTypes.of(type, service::isEvent)) {
+            add(new HandlerBuilder<>(name, (Class<E>) event), options);
+        }
+        return this;
     }
 
     private <E> WarrenBuilder add(HandlerBuilder<E> handler, Consumer<HandlerBuilder<E>> options) {
@@ -272,6 +286,7 @@ public final class WarrenBuilder {
         if (!service.handlers.isEmpty() || !service.sagas.isEmpty()) {
             service.requireHandlers();
         }
+        service.requireReadableEvents();
         return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
     }
 
@@ -421,13 +436,34 @@ public final class WarrenBuilder {
      */
     public WarrenBuilder json(ObjectMapper json) {
         service.json = json;
-        return codec(new JacksonCodec(json));
+        return checkedCodec(new Jackson2Codec(json));
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public WarrenBuilder checkedCodec(CheckedCodec codec) {
+        return codec(new JacksonCodec(codec));
     }
 
     /** Sets how events are converted to JSON and back, for libraries other than Jackson 2. */
     public WarrenBuilder codec(EventCodec codec) {
         service.codec = Objects.requireNonNull(codec, "codec");
         return this;
+    }
+
+    /** Makes the codec read a generic event class with these type arguments. */
+    @API(status = API.Status.INTERNAL)
+    public void readsAs(ParameterizedType event) {
+        Type other = service.genericTypes.putIfAbsent((Class<?>) event.getRawType(), event);
+        if (other != null && !other.getTypeName().equals(event.getTypeName())) {
+            throw new IllegalArgumentException("one event cannot be read as both %s and %s. Use a class for each"
+                    .formatted(other.getTypeName(), event.getTypeName()));
+        }
+    }
+
+    /** Refuses the event classes that {@link #start()} would refuse. */
+    @API(status = API.Status.INTERNAL)
+    public void checkEventClasses() {
+        service.requireReadableEvents();
     }
 
     /** Sets the registry for Warren's metrics. The default is Micrometer's global registry. */
@@ -483,6 +519,7 @@ public final class WarrenBuilder {
      */
     public Warren start() throws InterruptedException {
         service.requireHandlers();
+        service.requireReadableEvents();
         var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
         parts.start(messaging -> parts.serveHandlers(), startupTimeout);
         return new Warren(parts);
@@ -511,6 +548,7 @@ public final class WarrenBuilder {
 
     private <I, S> Saga<I, S> saga(Function<Messaging, Commands<I, S>> serve) throws InterruptedException {
         service.requireNoHandlers();
+        service.requireReadableEvents();
         var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
         return new Saga<>(new Warren(parts), parts.start(serve, startupTimeout));
     }

@@ -26,7 +26,7 @@ public record ListenerOptions(
     private static final int SCHEDULE_OF_THE_EVENT = -1;
 
     /** @throws IllegalArgumentException if an attribute is out of range or lacks another one */
-    void applyTo(HandlerBuilder<?> handler) {
+    public void applyTo(HandlerBuilder<?> handler) {
         if (concurrency != 0) {
             handler.concurrency(concurrency);
         }

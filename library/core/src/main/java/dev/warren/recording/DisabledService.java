@@ -30,7 +30,7 @@ public final class DisabledService {
     /** Reports inconsistent listeners, as a real start would. The caller must not use the builder afterwards. */
     public DisabledService(WarrenBuilder builder) {
         log.warn("warren.enabled is false: events are recorded in memory, and none are sent or received");
-        var unused = builder.participant();
+        builder.checkEventClasses();
         this.builder = builder;
         contract = builder.contract();
     }

@@ -1,21 +1,29 @@
 package dev.warren.micronaut;
 
-import dev.warren.listeners.AnnotatedListener;
+import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.listeners.ListenerOptions;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
 import io.micronaut.inject.BeanDefinition;
 import io.micronaut.inject.ExecutableMethod;
+import io.micronaut.inject.qualifiers.Qualifiers;
+import io.micronaut.messaging.annotation.SendTo;
 import io.micronaut.scheduling.annotation.Async;
 import io.micronaut.transaction.TransactionDefinition.Propagation;
+import io.micronaut.transaction.TransactionOperations;
 import io.micronaut.transaction.annotation.Transactional;
+import io.micronaut.transaction.support.TransactionUtil;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Collects the application's {@link WarrenListener} methods, which Micronaut reports before the startup event. */
 @Singleton
@@ -23,6 +31,9 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     private static final Set<Propagation> LEAVING_THE_TRANSACTION =
             Set.of(Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED, Propagation.NEVER);
+
+    private static final Logger log = LoggerFactory.getLogger(ListenerMethods.class);
+    private static final ListenerTransaction USUAL = ListenerTransaction.usual(() -> {});
 
     private record Found(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {}
 
@@ -39,26 +50,24 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     }
 
     /** @throws IllegalStateException if a method cannot be a listener */
-    List<AnnotatedListener> all() {
+    List<Listener> all() {
         return found.stream().map(it -> listener(it.bean(), it.method())).toList();
     }
 
     @SuppressWarnings("unchecked") // Micronaut reports each method with the bean that has it
-    private AnnotatedListener listener(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
+    private Listener listener(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
         String name = nameOf(bean) + "." + method.getMethodName();
         try {
             var options = options(method.synthesize(WarrenListener.class));
-            requireSynchronous(method);
-            if (options.transactional()) {
-                requireSameTransaction(method);
-            }
-            return new AnnotatedListener(
+            checkAnnotations(method, options);
+            return new Listener(
                     name,
-                    List.of(method.getArgumentTypes()),
+                    new ListenerParameters(context.getConversionService(), name, method).signature(),
                     options,
+                    options.transactional() ? transaction(name, method) : USUAL,
                     arguments -> ((ExecutableMethod<Object, ?>) method).invoke(context.getBean(bean), arguments));
         } catch (IllegalArgumentException e) {
-            throw AnnotatedListener.invalid(name, e);
+            throw Listener.invalid(name, e);
         }
     }
 
@@ -68,22 +77,57 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return NameUtils.decapitalize(type.getSimpleName());
     }
 
-    private static void requireSynchronous(ExecutableMethod<?, ?> method) {
-        if (method.hasStereotype(Async.class) || method.getReturnType().isAsyncOrReactive() || method.isSuspend()) {
+    private static void checkAnnotations(ExecutableMethod<?, ?> method, ListenerOptions options) {
+        if (method.hasStereotype(Async.class)) {
             throw new IllegalArgumentException("it is asynchronous, so the event would count as handled before the "
-                    + "work is done. Make the method blocking, and set concurrency to give it dedicated threads");
+                    + "work is done. Remove @Async, and set concurrency to give it dedicated threads");
         }
-    }
-
-    private static void requireSameTransaction(ExecutableMethod<?, ?> method) {
+        if (method.hasStereotype(SendTo.class) && !method.getReturnType().isVoid()) {
+            throw new IllegalArgumentException(
+                    "with @SendTo, its result would not be sent. Publish the result with WarrenTemplate, and return void");
+        }
+        if (!method.hasStereotype(Transactional.class)) {
+            return;
+        }
+        if (method.getReturnType().isAsyncOrReactive() || method.isSuspend()) {
+            throw new IllegalArgumentException(
+                    "with @Transactional, an asynchronous method would not run in the event's"
+                            + " transaction. Remove @Transactional, or make the method blocking");
+        }
         var propagation = method.enumValue(Transactional.class, "propagation", Propagation.class)
                 .orElse(Propagation.REQUIRED);
-        if (LEAVING_THE_TRANSACTION.contains(propagation)) {
+        if (options.transactional() && LEAVING_THE_TRANSACTION.contains(propagation)) {
             throw new IllegalArgumentException(
                     ("propagation %s leaves the transaction that marks the event as handled. Remove the propagation, "
                                     + "or set transactional = false to accept repeated calls")
                             .formatted(propagation));
         }
+        if (!options.transactional() && propagation == Propagation.MANDATORY) {
+            throw new IllegalArgumentException(
+                    "propagation MANDATORY needs a transaction. Remove it, or remove transactional = false");
+        }
+    }
+
+    private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method) {
+        if (!method.hasStereotype(Transactional.class) || !context.containsBean(DataSource.class)) {
+            return USUAL;
+        }
+        var transactions = context.getBean(ManagedTransactions.class);
+        String manager = method.stringValue(Transactional.class).orElse("");
+        if (!manager.isEmpty() && !transactions.isManager(managerNamed(manager))) {
+            log.warn(
+                    "{} uses the transaction manager of another database. Its changes there are committed before the"
+                            + " event is marked as handled, so they can be repeated",
+                    name);
+            return USUAL;
+        }
+        return transactions.forListener(TransactionUtil.getTransactionDefinition(name, method));
+    }
+
+    private Object managerNamed(String name) {
+        return context.findBean(TransactionOperations.class, Qualifiers.byName(name))
+                .orElseThrow(
+                        () -> new IllegalArgumentException("its transaction manager %s was not found".formatted(name)));
     }
 
     private ListenerOptions options(WarrenListener annotation) {

@@ -1,14 +1,20 @@
 package dev.warren.micronaut;
 
+import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
+import dev.warren.messaging.database.Transactions;
+import io.micronaut.transaction.TransactionDefinition;
+import io.micronaut.transaction.TransactionDefinition.Isolation;
 import io.micronaut.transaction.TransactionOperations;
 import io.micronaut.transaction.TransactionStatus;
 import io.micronaut.transaction.exceptions.TransactionSystemException;
+import io.micronaut.transaction.support.DefaultTransactionDefinition;
 import io.micronaut.transaction.support.TransactionSynchronization;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Joins and starts Micronaut's JDBC transactions on the primary data source. Thread-safe. */
@@ -48,12 +54,63 @@ final class ManagedTransactions {
                     Cannot %s: there is no active transaction on the primary data source. Call WarrenTemplate \
                     from a @Transactional method, and not from a @TransactionalEventListener""".formatted(task));
         }
+        if (status.getTransactionDefinition().isReadOnly().orElse(false)
+                && manager.getConnection().isReadOnly()) {
+            throw new IllegalStateException(
+                    "Cannot %s: the transaction is read-only. Remove readOnly from the outermost @Transactional"
+                            .formatted(task));
+        }
         return manager.getConnection();
     }
 
     /** Runs the handling of events in a new transaction, and throws unless that commits. */
     void handle(Sql.Work<?> events) {
-        manager.executeWrite(status -> {
+        handle(TransactionDefinition.DEFAULT, events);
+    }
+
+    boolean isManager(Object candidate) {
+        return manager.equals(candidate);
+    }
+
+    /** Applies a listener's {@code @Transactional} to the transaction that marks its event as handled. */
+    ListenerTransaction forListener(TransactionDefinition declared) {
+        var own = new OwnTransactions(
+                this,
+                declared.getIsolationLevel().filter(it -> it != Isolation.DEFAULT),
+                declared.getTimeout().filter(Duration::isPositive));
+        return new ListenerTransaction(
+                own.isolation().isEmpty() && own.timeout().isEmpty() ? Optional.empty() : Optional.of(own),
+                declared.isReadOnly().orElse(false),
+                failure -> declared.getDontRollbackOn().stream().anyMatch(it -> it.isInstance(failure)),
+                () -> {});
+    }
+
+    private record OwnTransactions(ManagedTransactions all, Optional<Isolation> isolation, Optional<Duration> timeout)
+            implements Transactions {
+        @Override
+        public void run(Sql.Work<?> events) {
+            var definition = new DefaultTransactionDefinition();
+            isolation.ifPresent(definition::setIsolationLevel);
+            long began = System.nanoTime();
+            all.handle(definition, transaction -> {
+                // Micronaut's JDBC transaction manager does not enforce a timeout.
+                if (timeout.isPresent()) {
+                    Sql.update(
+                            transaction,
+                            "set local statement_timeout = " + timeout.get().toMillis());
+                }
+                events.in(transaction);
+                if (timeout.isPresent()
+                        && System.nanoTime() - began > timeout.get().toNanos()) {
+                    throw new IllegalStateException("The listener's transaction timed out after " + timeout.get());
+                }
+                return transaction;
+            });
+        }
+    }
+
+    private void handle(TransactionDefinition definition, Sql.Work<?> events) {
+        manager.execute(definition, status -> {
             events.in(status.getConnection());
             // Micronaut would roll back and return normally, and the event would be acknowledged.
             if (status.isRollbackOnly()) {

@@ -3,7 +3,7 @@ package dev.warren.micronaut;
 import com.rabbitmq.client.Address;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.listeners.AnnotatedListener;
+import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
@@ -53,7 +53,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     /** @param connects whether to set the application's database and broker */
     WarrenBuilder describe(boolean needsName, boolean connects) {
         var service = Warren.service(name(needsName));
-        AnnotatedListener.addAll(context.getBean(ListenerMethods.class).all(), service);
+        Listener.addAll(context.getBean(ListenerMethods.class).all(), service);
         applySettings(service);
         if (connects) {
             connect(service);

@@ -2,7 +2,7 @@ package dev.warren.micronaut;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.listeners.AnnotatedListener;
+import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.recording.TestDelivery;
@@ -120,18 +120,17 @@ public final class WarrenTester {
         var received = backend.started().transmit(event);
         Class<?> type = received.event().getClass();
         var listeners = beans.getBean(ListenerMethods.class).all().stream()
-                .filter(it -> it.parameters().getFirst().equals(type))
+                .filter(it -> it.signature().events().contains(type))
                 .toList();
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
         }
         var delivery = TestDelivery.of(received.type(), headers, beans.getBeansOfType(ConsumeInterceptor.class));
         MessageMetadata message = delivery.message();
-        for (AnnotatedListener listener : listeners) {
+        for (Listener listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
             Object copy = backend.started().transmit(event).event();
-            Object[] arguments = listener.parameters().size() == 1 ? new Object[] {copy} : new Object[] {copy, message};
-            Runnable call = () -> delivery.call(() -> listener.invoker().invoke(arguments));
+            Runnable call = () -> delivery.call(() -> listener.call(copy, () -> message));
             if (backend.transactions == null || !listener.options().transactional()) {
                 call.run();
             } else {

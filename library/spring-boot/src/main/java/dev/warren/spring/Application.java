@@ -2,6 +2,8 @@ package dev.warren.spring;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
@@ -9,6 +11,7 @@ import dev.warren.messaging.Settings;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Function;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -24,21 +27,23 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
      *
      * @param defaultName used if {@code spring.application.name} is not set; empty if that is an error
      * @param awaitStart runs before each effect of a saga
+     * @param transaction returns how each listener's transaction runs
      */
-    WarrenBuilder describe(String defaultName, Runnable awaitStart) {
+    WarrenBuilder describe(
+            String defaultName, Runnable awaitStart, Function<ListenerMethod, ListenerTransaction> transaction) {
         var builder = Warren.service(name(defaultName));
         var properties = Binder.get(environment);
-        var listeners = listeners();
-        ListenerMethod.addAll(listeners, builder, transactions);
+        var listeners = listeners(transaction);
+        Listener.addAll(listeners, builder);
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
-        listeners.forEach(listener -> consumed.add(listener.event()));
+        listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
         builder.publishes(new DeclaredEvents(beans, environment).published(consumed));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
-        var json = properties.bind("warren.json", ApplicationJson.Mode.class);
-        if (json.orElse(ApplicationJson.Mode.DEFAULT) == ApplicationJson.Mode.APPLICATION) {
-            builder.codec(ApplicationJson.codec(beans));
-        }
+        properties
+                .bind("warren.json", ApplicationJson.class)
+                .orElseGet(() -> ApplicationJson.DEFAULT)
+                .applyTo(builder, beans);
         beans.getBeanProvider(OpenTelemetry.class).ifUnique(builder::tracing);
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
@@ -59,8 +64,23 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         return name.isBlank() ? defaultName : name;
     }
 
-    List<ListenerMethod> listeners() {
-        return ListenerMethod.findAll(beans);
+    /** Like the other form, for a service that is not started. */
+    WarrenBuilder describe(String defaultName) {
+        return describe(defaultName, () -> {}, Application::notStarted);
+    }
+
+    List<Listener> listeners() {
+        return listeners(Application::notStarted);
+    }
+
+    private List<Listener> listeners(Function<ListenerMethod, ListenerTransaction> transaction) {
+        return ListenerMethod.findAll(beans).stream()
+                .map(it -> it.listener(transaction))
+                .toList();
+    }
+
+    private static ListenerTransaction notStarted(ListenerMethod listener) {
+        return ListenerTransaction.usual(() -> {});
     }
 
     /** Returns the beans of a type in their {@code @Order}. */

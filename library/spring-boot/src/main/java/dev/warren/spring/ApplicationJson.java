@@ -1,29 +1,31 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.EventCodec;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import dev.warren.WarrenBuilder;
+import dev.warren.internal.json.CheckedCodec;
+import dev.warren.internal.json.Jackson2Codec;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
-import tools.jackson.core.JacksonException;
 
-/** Converts events with the application's Jackson mapper. */
-final class ApplicationJson {
+/** The values of {@code warren.json}, which chooses the mapper for events. */
+enum ApplicationJson {
+    DEFAULT,
+    APPLICATION;
 
-    /** The values of {@code warren.json}. */
-    enum Mode {
-        DEFAULT,
-        APPLICATION
+    private static final boolean HAS_JACKSON_3 =
+            ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ApplicationJson.class.getClassLoader());
+
+    void applyTo(WarrenBuilder service, BeanFactory beans) {
+        if (this == APPLICATION) {
+            service.checkedCodec(ofApplication(beans));
+        } else if (HAS_JACKSON_3) {
+            service.checkedCodec(new BothJacksonsCodec());
+        }
     }
 
-    private ApplicationJson() {}
-
     /** Prefers Jackson 3, as Spring Boot 4 does if an application has both. */
-    static EventCodec codec(BeanFactory beans) {
-        boolean hasJackson3 =
-                ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ApplicationJson.class.getClassLoader());
-        EventCodec jackson3 = hasJackson3 ? Jackson3.find(beans) : null;
+    private static CheckedCodec ofApplication(BeanFactory beans) {
+        CheckedCodec jackson3 = HAS_JACKSON_3 ? Jackson3Codec.ofApplication(beans) : null;
         if (jackson3 != null) {
             return jackson3;
         }
@@ -32,47 +34,6 @@ final class ApplicationJson {
             throw new IllegalStateException("warren.json is \"application\", but the application has no Jackson"
                     + " ObjectMapper bean. Add spring-boot-starter-json, define a mapper, or remove the property");
         }
-        return new Jackson2(mapper);
-    }
-
-    private record Jackson2(ObjectMapper mapper) implements EventCodec {
-
-        @Override
-        public byte[] write(Object event) throws IOException {
-            return mapper.writeValueAsBytes(event);
-        }
-
-        @Override
-        public <T> T read(byte[] json, Class<T> type) throws IOException {
-            return mapper.readValue(json, type);
-        }
-    }
-
-    /** It reports only the original message of a failure, because the full one can quote personal data. */
-    private record Jackson3(tools.jackson.databind.ObjectMapper mapper) implements EventCodec {
-
-        static @Nullable EventCodec find(BeanFactory beans) {
-            var mapper = beans.getBeanProvider(tools.jackson.databind.ObjectMapper.class)
-                    .getIfAvailable();
-            return mapper == null ? null : new Jackson3(mapper);
-        }
-
-        @Override
-        public byte[] write(Object event) throws IOException {
-            try {
-                return mapper.writeValueAsBytes(event);
-            } catch (JacksonException e) {
-                throw new IOException(e.getOriginalMessage(), e);
-            }
-        }
-
-        @Override
-        public <T> T read(byte[] json, Class<T> type) throws IOException {
-            try {
-                return mapper.readValue(json, type);
-            } catch (JacksonException e) {
-                throw new IOException(e.getOriginalMessage(), e);
-            }
-        }
+        return new Jackson2Codec(mapper);
     }
 }

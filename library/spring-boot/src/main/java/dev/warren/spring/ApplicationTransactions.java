@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -10,7 +11,9 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -21,6 +24,9 @@ final class ApplicationTransactions {
     private final TransactionTemplate required;
     private final TransactionTemplate requiresNew;
     private final CompletedTransactions completed;
+
+    @SuppressWarnings("ThreadLocalUsage") // one instance for each application, and each value is removed
+    private final ThreadLocal<TransactionStatus> handling = new ThreadLocal<>();
 
     ApplicationTransactions(BeanFactory beans, DataSource database, PlatformTransactionManager manager) {
         this.database = database;
@@ -34,6 +40,46 @@ final class ApplicationTransactions {
     /** Returns operations that join the current transaction or start one. */
     TransactionOperations required() {
         return required;
+    }
+
+    boolean isManager(PlatformTransactionManager manager) {
+        return manager.equals(required.getTransactionManager());
+    }
+
+    /** Returns whether a manager's transactions include the application's database. It may start an empty one. */
+    boolean isOnDatabase(PlatformTransactionManager manager) {
+        return isManager(manager)
+                || Boolean.TRUE.equals(new TransactionTemplate(manager)
+                        .execute(status -> TransactionSynchronizationManager.hasResource(database)));
+    }
+
+    /** Runs the handling of events in a new transaction, and throws unless that commits. */
+    void handle(TransactionOperations transaction, Sql.Work<?> events) {
+        transaction.executeWithoutResult(status -> {
+            handling.set(status);
+            try {
+                inCurrent("handle events", events);
+            } finally {
+                handling.remove();
+            }
+            TransactionSynchronizationManager.registerSynchronization(new AbortCheck());
+        });
+    }
+
+    /** Writes what JPA has deferred in the transaction of {@link #handle}. */
+    void flush() {
+        handling.get().flush();
+    }
+
+    /** Runs after the application's before-commit callbacks, which may catch an SQL error as a listener may. */
+    private final class AbortCheck implements TransactionSynchronization {
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            inCurrent("commit events", transaction -> {
+                TransactionState.requireNotAborted(transaction);
+                return transaction;
+            });
+        }
     }
 
     /** Runs the work in the current transaction, or in a new one if there is none or it has already ended. */
@@ -58,6 +104,11 @@ final class ApplicationTransactions {
             throw new IllegalStateException(
                     ("Cannot %s: there is no transaction on the application's database. Use @Transactional "
                                     + "with a transaction manager for that database")
+                            .formatted(task));
+        }
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            throw new IllegalStateException(
+                    "Cannot %s: the transaction is read-only. Remove readOnly from the outermost @Transactional"
                             .formatted(task));
         }
     }

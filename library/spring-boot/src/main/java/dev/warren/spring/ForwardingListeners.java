@@ -33,7 +33,8 @@ record ForwardingListeners(ConfigurableListableBeanFactory beans) {
         }
         // An application that is moving to Warren has the old and the new listener side by side.
         return ListenerMethod.findAll(beans).stream()
-                .filter(it -> it.event().equals(event) && listens(it.bean(), event))
+                .filter(it ->
+                        listens(it.bean(), event) && it.signature().events().contains(event))
                 .findFirst()
                 .map(it -> "the bean '%s' would handle them twice, in a Spring listener and in a @WarrenListener"
                         .formatted(it.bean()));

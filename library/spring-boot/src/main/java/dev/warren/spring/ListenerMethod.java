@@ -1,76 +1,97 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.WarrenBuilder;
-import dev.warren.listeners.AnnotatedListener;
+import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerTransaction;
+import dev.warren.internal.listener.Signature;
 import dev.warren.listeners.ListenerOptions;
-import dev.warren.messaging.MessageMetadata;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.messaging.Message;
 import org.springframework.util.ReflectionUtils;
 
-/** A bean method with {@link WarrenListener}, and how it becomes a handler. */
-record ListenerMethod(ConfigurableListableBeanFactory beans, String bean, Method method, WarrenListener options) {
-
-    ListenerMethod {
-        AnnotatedListener.checkParameters(bean + "." + method.getName(), List.of(method.getParameterTypes()));
-    }
+/**
+ * A bean method with {@link WarrenListener}, and how it becomes a handler.
+ *
+ * @param type the class of the bean, whose annotations apply to its methods
+ */
+record ListenerMethod(
+        ConfigurableListableBeanFactory beans, String bean, Class<?> type, Method method, WarrenListener options) {
 
     static List<ListenerMethod> findAll(ConfigurableListableBeanFactory beans) {
         var listeners = new ArrayList<ListenerMethod>();
-        MetadataLookup<WarrenListener> annotation =
-                method -> AnnotatedElementUtils.findMergedAnnotation(method, WarrenListener.class);
-        for (String bean : beans.getBeanNamesForType(Object.class, false, false)) {
+        for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
+            boolean hasScopedProxy = beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(bean));
             Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
-            if (type != null) {
-                MethodIntrospector.selectMethods(type, annotation).forEach((method, options) -> {
-                    ListenerAdvice.check(beans, type, method, options);
-                    listeners.add(new ListenerMethod(beans, bean, method, options));
-                });
+            if (type != null && !hasScopedProxy) {
+                declaredIn(type)
+                        .forEach((method, options) ->
+                                listeners.add(new ListenerMethod(beans, bean, type, method, options)));
             }
         }
         return listeners;
     }
 
-    Class<?> event() {
-        return method.getParameterTypes()[0];
+    static Map<Method, WarrenListener> declaredIn(Class<?> type) {
+        MetadataLookup<WarrenListener> annotation =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, WarrenListener.class);
+        return MethodIntrospector.selectMethods(type, annotation);
     }
 
-    static void addAll(List<ListenerMethod> listeners, WarrenBuilder service, TransactionOperations transactions) {
-        AnnotatedListener.addAll(
-                listeners.stream().map(it -> it.annotated(transactions)).toList(), service);
+    /** Returns {@code bean.method}, from which the names of some handlers are derived. */
+    String name() {
+        return (ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean) + "."
+                + method.getName();
     }
 
-    private AnnotatedListener annotated(TransactionOperations transactions) {
-        String name = bean + "." + method.getName();
+    Signature signature() {
+        return checked(() -> new ListenerParameters(beans, name(), type, method).signature());
+    }
+
+    /** @throws IllegalStateException if the declaration cannot be honoured */
+    Listener listener(Function<ListenerMethod, ListenerTransaction> transaction) {
+        return checked(() -> {
+            var advice = new ListenerAdvice(this);
+            advice.checkAnnotations();
+            return new Listener(name(), signature(), attributes(), transaction.apply(this), invoker(advice));
+        });
+    }
+
+    private <T> T checked(Supplier<T> part) {
         try {
-            var attributes = new ListenerOptions(
-                    options.name(),
-                    options.concurrency(),
-                    options.transactional(),
-                    options.batchSize(),
-                    duration(options.batchTime()),
-                    duration(options.timeout()),
-                    options.retries(),
-                    duration(options.retryDelay()),
-                    duration(options.maxRetryDelay()),
-                    List.of(options.noRetryFor()));
-            return new AnnotatedListener(
-                    name, List.of(method.getParameterTypes()), attributes, arguments -> call(arguments, transactions));
+            return part.get();
         } catch (IllegalArgumentException e) {
-            throw AnnotatedListener.invalid(name, e);
+            throw Listener.invalid("%s (%s.%s)".formatted(name(), type.getSimpleName(), method.getName()), e);
         }
+    }
+
+    private ListenerOptions attributes() {
+        return new ListenerOptions(
+                options.name(),
+                options.concurrency(),
+                options.transactional(),
+                options.batchSize(),
+                duration(options.batchTime()),
+                duration(options.timeout()),
+                options.retries(),
+                duration(options.retryDelay()),
+                duration(options.maxRetryDelay()),
+                List.of(options.noRetryFor()));
     }
 
     /** Returns the name in the annotation, or the class name for an event that is declared on the builder. */
@@ -79,35 +100,46 @@ record ListenerMethod(ConfigurableListableBeanFactory beans, String bean, Method
         return declared == null ? event.getSimpleName() : declared.value();
     }
 
-    /** Calls the method on this thread, as its handler would. */
-    void deliver(Object event, MessageMetadata message, TransactionOperations transactions) {
-        call(method.getParameterCount() == 1 ? new Object[] {event} : new Object[] {event, message}, transactions);
-    }
-
-    private void call(Object[] arguments, TransactionOperations transactions) {
-        if (!options.transactional()) {
-            invoke(arguments);
-            return;
-        }
-        transactions.executeWithoutResult(status -> {
-            invoke(arguments);
-            // The flush makes an error in what JPA has deferred this event's own, also in a batch.
-            status.flush();
-        });
-    }
-
     private Optional<Duration> duration(String text) {
         return Optional.of(text)
                 .filter(it -> !it.isEmpty())
                 .map(it -> DurationStyle.detectAndParse(String.valueOf(beans.resolveEmbeddedValue(it))));
     }
 
-    private void invoke(Object[] arguments) {
+    private Listener.Invoker invoker(ListenerAdvice advice) {
+        if (beans.isSingleton(bean)) {
+            Object target = beans.getBean(bean);
+            Method invocable = advice.prepare(target);
+            return arguments -> invoke(invocable, target, arguments);
+        }
+        String scope = beans.getMergedBeanDefinition(bean).getScope();
+        if (List.of("request", "session").contains(String.valueOf(scope))) {
+            throw new IllegalArgumentException(
+                    "its bean has %s scope, which does not exist for an event. Make it a singleton".formatted(scope));
+        }
+        return arguments -> {
+            Object target = beans.getBean(bean);
+            return invoke(advice.prepare(target), target, arguments);
+        };
+    }
+
+    private @Nullable Object invoke(Method invocable, Object target, @Nullable Object[] arguments) throws Exception {
         // A listener that passes the event on to Spring's listeners would otherwise receive it again without end.
-        beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).exclude(arguments[0]);
-        Object target = beans.getBean(bean);
-        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+        var domainEvents = beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class);
+        for (Object argument : arguments) {
+            Object event = argument instanceof Message<?> it ? it.getPayload() : argument;
+            if (event != null) {
+                domainEvents.exclude(event);
+            }
+        }
         ReflectionUtils.makeAccessible(invocable);
-        ReflectionUtils.invokeMethod(invocable, target, arguments);
+        try {
+            return invocable.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
     }
 }

@@ -3,7 +3,6 @@ package dev.warren.spring;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.database.TransactionState;
 import dev.warren.saga.SagaDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
@@ -15,8 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Runs Warren on the application's database and broker. Thread-safe. */
@@ -56,7 +53,7 @@ final class OutboxBackend implements Backend {
         try {
             warren = builder.transactions(events -> {
                         awaitStart();
-                        handle(events);
+                        transactions.handle(transactions.required(), events);
                     })
                     .start();
             started.complete(warren);
@@ -80,24 +77,6 @@ final class OutboxBackend implements Backend {
         Search own = Search.in(registry).name(it -> it.startsWith("warren.")).tag("service", name);
         own.gauges().forEach(registry::remove);
         own.functionCounters().forEach(registry::remove);
-    }
-
-    private void handle(Sql.Work<?> events) {
-        transactions.required().executeWithoutResult(status -> {
-            transactions.inCurrent("handle events", events);
-            TransactionSynchronizationManager.registerSynchronization(new AbortCheck());
-        });
-    }
-
-    /** Runs after the application's before-commit callbacks, which may catch an SQL error as a listener may. */
-    private final class AbortCheck implements TransactionSynchronization {
-        @Override
-        public void beforeCommit(boolean readOnly) {
-            transactions.inCurrent("commit events", transaction -> {
-                TransactionState.requireNotAborted(transaction);
-                return transaction;
-            });
-        }
     }
 
     @Override

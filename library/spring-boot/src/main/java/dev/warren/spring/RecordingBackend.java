@@ -50,7 +50,7 @@ final class RecordingBackend implements Backend {
     @Override
     public void start() {
         if (!started && !isSlice) {
-            var described = new DisabledService(application.describe("application", () -> {}));
+            var described = new DisabledService(application.describe("application"));
             published = new PublishedTypes(described.contract());
             service = described;
         }
@@ -146,7 +146,7 @@ final class RecordingBackend implements Backend {
                     + " Use a @SpringBootTest with warren.enabled=false, not a test slice");
         }
         // A new builder, because delivering events in a test changes the other one.
-        var builder = application.describe("", () -> {});
+        var builder = application.describe("");
         target.customize(builder);
         return builder.check();
     }

@@ -3,12 +3,15 @@ package dev.warren.spring;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -27,6 +30,29 @@ class WarrenAutoConfiguration {
         }
     }
 
+    /**
+     * With lazy initialization, nothing else would run the application's migrations before Warren creates its tables. The
+     * template itself cannot wait for them, because a migration may depend on a bean that uses it.
+     */
+    @Bean
+    @Lazy(false)
+    @DependsOnDatabaseInitialization
+    DatabaseInitialized warrenDatabaseInitialized() {
+        return new DatabaseInitialized();
+    }
+
+    static final class DatabaseInitialized {}
+
+    @Bean
+    DeclarableBeans warrenDeclarableBeans(ListableBeanFactory beans) {
+        return new DeclarableBeans(beans);
+    }
+
+    @Bean
+    static LateListeners warrenLateListeners(ConfigurableListableBeanFactory beans) {
+        return new LateListeners(beans);
+    }
+
     @Bean
     WarrenTemplate warrenTemplate(
             ConfigurableListableBeanFactory beans,
@@ -40,8 +66,9 @@ class WarrenAutoConfiguration {
         var application = new Application(beans, environment, transactions.required());
         var backend = new OutboxBackend(
                 transactions,
-                awaitStart ->
-                        broker.applyTo(application.describe("", awaitStart)).database(database),
+                awaitStart -> broker.applyTo(application.describe(
+                                "", awaitStart, new ListenerTransactions(beans, transactions, awaitStart)::of))
+                        .database(database),
                 () -> meters.getIfUnique(() -> Metrics.globalRegistry));
         return new WarrenTemplate(backend, domainEvents);
     }

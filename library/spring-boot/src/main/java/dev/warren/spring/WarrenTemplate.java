@@ -25,7 +25,7 @@ import org.springframework.jdbc.UncategorizedSQLException;
 public final class WarrenTemplate implements SmartLifecycle {
 
     /** Begins before the web server, whose requests publish events, and ends after it. */
-    private static final int BEFORE_REQUESTS = DEFAULT_PHASE - 4096;
+    static final int BEFORE_REQUESTS = DEFAULT_PHASE - 4096;
 
     private final Backend backend;
     private final DomainEvents domainEvents;
@@ -41,8 +41,8 @@ public final class WarrenTemplate implements SmartLifecycle {
      * commit, and never after a rollback. {@link Warren#publish(Connection, Object)} describes the guarantees. An
      * object that was already stored in the outbox as a Spring application event is not stored again.
      *
-     * @throws IllegalStateException if there is no transaction on the application's database, or it has already ended,
-     *     as in an {@code AFTER_COMMIT} listener
+     * @throws IllegalStateException if there is no transaction on the application's database, if it is read-only, or if
+     *     it has already ended, as in an {@code AFTER_COMMIT} listener
      * @throws IllegalArgumentException if the application does not publish this event type
      * @throws UncategorizedSQLException if the event cannot be stored
      */

@@ -2,6 +2,7 @@ package dev.warren.spring;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.recording.TestDelivery;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
@@ -111,7 +113,7 @@ public final class WarrenTester {
         var received = backend.transmit(event);
         Class<?> type = received.event().getClass();
         var listeners = application.listeners().stream()
-                .filter(it -> it.event().equals(type))
+                .filter(it -> it.signature().events().contains(type))
                 .toList();
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException(
@@ -120,10 +122,27 @@ public final class WarrenTester {
         }
         var delivery = TestDelivery.of(received.type(), headers, application.all(ConsumeInterceptor.class));
         MessageMetadata message = delivery.message();
-        for (ListenerMethod listener : listeners) {
+        for (Listener listener : listeners) {
             // As with a broker, no listener sees what another one changed in the event.
             Object copy = backend.transmit(event).event();
-            delivery.call(() -> listener.deliver(copy, message, application.transactions()));
+            delivery.call(() -> {
+                if (listener.options().transactional()) {
+                    application.transactions().executeWithoutResult(status -> {
+                        call(listener, copy, message);
+                        status.flush();
+                    });
+                } else {
+                    call(listener, copy, message);
+                }
+            });
+        }
+    }
+
+    private static void call(Listener listener, Object event, MessageMetadata message) {
+        try {
+            listener.call(event, () -> message);
+        } catch (Exception e) {
+            ReflectionUtils.rethrowRuntimeException(e);
         }
     }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -92,6 +93,11 @@ public final class ZoneIds {
 
     /** Reads a value. A time whose zone is missing, or unknown to this JVM, keeps its offset. */
     public static <T> T read(ObjectMapper mapper, byte[] body, Class<T> type) throws IOException {
+        return type.cast(read(mapper, body, mapper.constructType(type)));
+    }
+
+    /** Like {@link #read(ObjectMapper, byte[], Class)}, for a generic type. */
+    public static Object read(ObjectMapper mapper, byte[] body, JavaType type) throws IOException {
         // Few bodies have the property, and searching the bytes is much cheaper than parsing them twice.
         if (!isEnabled(mapper) || !new String(body, ISO_8859_1).contains(PROPERTY)) {
             return mapper.readValue(body, type);

@@ -1,9 +1,12 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.internal.consume.CommitAndFailException;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.jdbc.Eviction;
+import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
@@ -15,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +61,8 @@ final class Attempt {
     Claim claim;
 
     private @Nullable Throwable thrown;
+    /** The failure of a handler that asked to keep its changes. */
+    private @Nullable Throwable committedFailure;
 
     /** @param chain null to use the service's transactions */
     Attempt(Environment environment, Invoker invoker, List<Task> tasks, @Nullable TransactionChain chain) {
@@ -67,7 +73,7 @@ final class Attempt {
         this.turns = new Turns(environment.service(), tasks.getFirst().handler().givenName());
     }
 
-    /** Returns null if the transaction is committed, and otherwise why it is not. */
+    /** Returns null if the inbox entries are committed, and otherwise why they are not. */
     @Nullable
     Throwable run() {
         return tasks.getFirst().handler().execution().batchSize() > 1
@@ -78,7 +84,10 @@ final class Attempt {
     private @Nullable Throwable commit() {
         connecting = true;
         try {
-            if (chain == null) {
+            Transactions own = tasks.getFirst().handler().transactions();
+            if (own != null) {
+                Availability.call(Schema.of(environment.database()).on(own), it -> inTransaction(it, null));
+            } else if (chain == null) {
                 environment.transact(transaction -> inTransaction(transaction, null));
             } else {
                 chain.transact(this::inTransaction);
@@ -90,7 +99,7 @@ final class Attempt {
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
             FailPoint.AFTER_COMMIT.reached();
         }
-        return null;
+        return committedFailure;
     }
 
     private boolean inTransaction(Connection transaction, @Nullable Claim made) throws SQLException {
@@ -99,6 +108,7 @@ final class Attempt {
         published.clear();
         released.clear();
         thrown = null;
+        committedFailure = null;
         committing = false;
         connected = true;
         try {
@@ -137,7 +147,9 @@ final class Attempt {
                 called = true;
                 call(task, transaction, claimed);
                 results.add(Optional.of(Outcome.Done.HANDLED));
-                if (hasOrder) {
+                if (committedFailure != null) {
+                    unhandled.add(task.inboxId());
+                } else if (hasOrder) {
                     predecessors.add(task.event().id());
                 }
             }
@@ -155,7 +167,12 @@ final class Attempt {
         Throwable failure = task.handler().execution().batchSize() > 1
                 ? invoker.intercepted(task, () -> invoker.call(task, invocation))
                 : invoker.call(task, invocation);
-        if (failure != null) {
+        if (failure instanceof CommitAndFailException kept) {
+            committedFailure = Objects.requireNonNull(kept.getCause());
+            if (tasks.size() > 1) {
+                throw committedFailure;
+            }
+        } else if (failure != null) {
             throw failure;
         }
         claimed.requireIntact(transaction);

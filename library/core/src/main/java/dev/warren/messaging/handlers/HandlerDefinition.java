@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Recipient;
 import java.time.Duration;
 import org.apiguardian.api.API;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param givenName null for the unnamed handler of its type, which shares the service's inbox ids
  * @param ordered whether events about one subject are handled in order
  * @param timeout null for {@code messaging.handlers.timeout}
+ * @param transactions null for the service's
  */
 @API(status = INTERNAL)
 public record HandlerDefinition(
@@ -24,7 +26,19 @@ public record HandlerDefinition(
         Execution execution,
         Retries retries,
         @Nullable Duration timeout,
-        Body body) {
+        Body body,
+        @Nullable Transactions transactions) {
+
+    public HandlerDefinition(
+            @Nullable String givenName,
+            String type,
+            boolean ordered,
+            Execution execution,
+            Retries retries,
+            @Nullable Duration timeout,
+            Body body) {
+        this(givenName, type, ordered, execution, retries, timeout, body, null);
+    }
 
     /** The application's code. */
     @FunctionalInterface

@@ -41,6 +41,7 @@ final class TransactionChain implements AutoCloseable {
     static boolean accepts(Task task) {
         var execution = task.handler().execution();
         return execution.transactional()
+                && task.handler().transactions() == null
                 && execution.batchSize() == 1
                 && !task.handler().ordered()
                 && !Predecessors.areNamed(task.delivery().properties())

@@ -8,6 +8,8 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.aot.AotDetector;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -38,12 +40,14 @@ final class Boot3SideEffects implements ApplicationContextInitializer<Configurab
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        if (ClassUtils.isPresent(BOOT_FLYWAY + "FlywayAutoConfiguration", context.getClassLoader())
+        if (!AotDetector.useGeneratedArtifacts()
+                && ClassUtils.isPresent(BOOT_FLYWAY + "FlywayAutoConfiguration", context.getClassLoader())
                 && context.getBeanFactory() instanceof BeanDefinitionRegistry registry) {
             // As a bean, it runs after the configuration classes have been read.
-            registry.registerBeanDefinition(
-                    Boot3SideEffects.class.getName(),
-                    new RootBeanDefinition(Remover.class, () -> new Remover(context)));
+            var remover = new RootBeanDefinition(Remover.class, () -> new Remover(context));
+            // AOT processing generates no code for the removed beans, so it needs none for this one.
+            remover.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+            registry.registerBeanDefinition(Boot3SideEffects.class.getName(), remover);
         }
     }
 

@@ -1,0 +1,67 @@
+package dev.warren.listeners;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.WarrenBuilder;
+import dev.warren.internal.listener.Completion;
+import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerTransaction;
+import dev.warren.internal.listener.Signature;
+import dev.warren.messaging.MessageMetadata;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Flow;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * A bean method that handles an event, in any framework.
+ *
+ * @param name {@code bean.method}
+ * @deprecated The starters no longer use it.
+ */
+@Deprecated
+@API(status = INTERNAL)
+public record AnnotatedListener(String name, List<Class<?>> parameters, ListenerOptions options, Invoker invoker) {
+
+    /** Calls the method on its bean, and throws what the method throws. */
+    @FunctionalInterface
+    public interface Invoker {
+        void invoke(Object[] arguments) throws Exception;
+    }
+
+    public AnnotatedListener {
+        checkParameters(name, parameters);
+    }
+
+    /** @throws IllegalStateException if a listener cannot have these parameters */
+    public static void checkParameters(String name, List<Class<?>> parameters) {
+        if (parameters.size() != 1 && (parameters.size() != 2 || parameters.get(1) != MessageMetadata.class)) {
+            throw invalid(
+                    name,
+                    new IllegalArgumentException("it must take one event, optionally followed by MessageMetadata"));
+        }
+    }
+
+    /** Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it. */
+    public static void addAll(List<AnnotatedListener> listeners, WarrenBuilder service) {
+        Listener.addAll(listeners.stream().map(AnnotatedListener::listener).toList(), service);
+    }
+
+    /** Returns the error that stops the application from starting with this listener. */
+    public static IllegalStateException invalid(String name, IllegalArgumentException reason) {
+        return Listener.invalid(name, reason);
+    }
+
+    private Listener listener() {
+        var signature = new Signature(
+                name,
+                parameters.stream().map(Signature.Parameter::of).toList(),
+                void.class,
+                new Completion(type -> false, result -> (Flow.Publisher<?>) result));
+        return new Listener(name, signature, options, ListenerTransaction.usual(() -> {}), arguments -> {
+            invoker.invoke(Stream.of(arguments).map(Objects::requireNonNull).toArray());
+            return null;
+        });
+    }
+}

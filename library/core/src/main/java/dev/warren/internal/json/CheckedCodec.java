@@ -1,0 +1,23 @@
+package dev.warren.internal.json;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** A codec that can read generic types and tell which classes it would misread. Thread-safe. */
+@API(status = INTERNAL)
+public interface CheckedCodec {
+
+    byte[] write(Object event) throws IOException;
+
+    Object read(byte[] json, Type type) throws IOException;
+
+    /** Returns the major version of Jackson that converts an event class. */
+    int jacksonVersion(Class<?> event);
+
+    /** Returns why no instance of a type can be created, where the type is the event class or part of it. */
+    Optional<String> cannotCreate(Class<?> event, Class<?> type);
+}

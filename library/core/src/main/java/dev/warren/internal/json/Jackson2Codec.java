@@ -1,0 +1,95 @@
+package dev.warren.internal.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.Version;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.warren.messaging.encoding.ZoneIds;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** Converts events with a Jackson 2 mapper. */
+@API(status = INTERNAL)
+public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
+
+    /** Returns the mapper for events, unless the application supplies one. */
+    public static ObjectMapper defaultMapper() {
+        var mapper = JsonMapper.builder()
+                .findAndAddModules()
+                // A shaded jar may have lost the service files of these two. Jackson ignores a second registration.
+                .addModules(new Jdk8Module(), new JavaTimeModule(), ZoneIds.module())
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .build();
+        var standard = mapper.getDeserializationConfig().getAnnotationIntrospector();
+        return mapper.setConfig(
+                mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new BooleanAliases(standard)));
+    }
+
+    @Override
+    public byte[] write(Object event) throws IOException {
+        return ZoneIds.write(mapper, event);
+    }
+
+    @Override
+    public Object read(byte[] json, Type type) throws IOException {
+        return ZoneIds.read(mapper, json, mapper.constructType(type));
+    }
+
+    @Override
+    public int jacksonVersion(Class<?> event) {
+        return 2;
+    }
+
+    @Override
+    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
+        try {
+            var unused = mapper.readValue("{}".getBytes(UTF_8), type);
+            return Optional.empty();
+        } catch (JsonProcessingException e) {
+            return EventClass.creationProblem(type, e instanceof InvalidDefinitionException, e.getOriginalMessage());
+        } catch (IOException | RuntimeException rejectedByTheClass) {
+            return Optional.empty();
+        }
+    }
+
+    /** See {@link EventClass#alias}. */
+    private static final class BooleanAliases extends AnnotationIntrospector {
+        private final AnnotationIntrospector standard;
+
+        BooleanAliases(AnnotationIntrospector standard) {
+            this.standard = standard;
+        }
+
+        @Override
+        public Version version() {
+            return Version.unknownVersion();
+        }
+
+        @Override
+        public @Nullable List<PropertyName> findPropertyAliases(Annotated member) {
+            return member instanceof AnnotatedParameter parameter
+                    ? EventClass.alias(parameter.getDeclaringClass(), standard.findImplicitPropertyName(parameter))
+                            .map(it -> List.of(new PropertyName(it)))
+                            .orElse(null)
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.warren.micronaut;
+
+import dev.warren.internal.listener.AdvisedCalls;
+import io.micronaut.aop.Interceptor;
+import io.micronaut.aop.InterceptorKind;
+import io.micronaut.aop.InterceptorRegistry;
+import io.micronaut.aop.MethodInterceptor;
+import io.micronaut.context.BeanRegistration;
+import io.micronaut.context.event.BeanCreatedEvent;
+import io.micronaut.context.event.BeanCreatedEventListener;
+import io.micronaut.core.beans.BeanConstructor;
+import io.micronaut.core.type.Executable;
+import io.micronaut.transaction.interceptor.TransactionalInterceptor;
+import io.micronaut.transaction.support.ExceptionUtil;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Adds {@link AdvisedCalls} to each listener that has other advice than its transaction, such as {@code @Retryable}. */
+@Singleton
+final class ListenerAdvice implements BeanCreatedEventListener<InterceptorRegistry> {
+
+    @Override
+    public InterceptorRegistry onCreated(BeanCreatedEvent<InterceptorRegistry> event) {
+        return new Guarding(event.getBean());
+    }
+
+    private record Guarding(InterceptorRegistry registry) implements InterceptorRegistry {
+
+        @Override
+        @SuppressWarnings("unchecked") // the guards accept any bean
+        public <T> Interceptor<T, ?>[] resolveInterceptors(
+                Executable<T, ?> method,
+                Collection<BeanRegistration<Interceptor<T, ?>>> candidates,
+                InterceptorKind kind) {
+            Interceptor<T, ?>[] found = registry.resolveInterceptors(method, candidates, kind);
+            var chain = new ArrayList<Interceptor<?, ?>>(List.of(found));
+            if (kind != InterceptorKind.AROUND
+                    || !method.getAnnotationMetadata().hasStereotype(WarrenListener.class)
+                    || chain.stream().allMatch(TransactionalInterceptor.class::isInstance)) {
+                return found;
+            }
+            MethodInterceptor<Object, Object> rethrow = call -> unchecked(() -> AdvisedCalls.rethrow(call::proceed));
+            MethodInterceptor<Object, Object> isolate =
+                    call -> unchecked(() -> AdvisedCalls.isolate(call::proceed, () -> () -> {}));
+            chain.add(chain.size() - (chain.getLast() instanceof TransactionalInterceptor ? 1 : 0), rethrow);
+            chain.add(isolate);
+            return chain.toArray(Interceptor[]::new);
+        }
+
+        @Override
+        public <T> Interceptor<T, T>[] resolveConstructorInterceptors(
+                BeanConstructor<T> constructor, Collection<BeanRegistration<Interceptor<T, T>>> candidates) {
+            return registry.resolveConstructorInterceptors(constructor, candidates);
+        }
+    }
+
+    private static @Nullable Object unchecked(AdvisedCalls.Proceed step) {
+        try {
+            return step.run();
+        } catch (Throwable e) {
+            return ExceptionUtil.sneakyThrow(e);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.warren.spring;
+
+import dev.warren.internal.log.ProblemLog;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Failures;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.amqp.core.AmqpAdmin;
+import org.springframework.amqp.core.Declarable;
+import org.springframework.amqp.core.Declarables;
+import org.springframework.amqp.rabbit.core.RabbitAdmin;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Has the application's {@code Queue}, {@code Exchange} and {@code Binding} beans declared. Spring AMQP does that whenever
+ * it connects, which it never does once Warren has replaced its templates and listeners. Thread-safe.
+ */
+final class DeclarableBeans implements SmartLifecycle {
+    private static final Logger log = LoggerFactory.getLogger(DeclarableBeans.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final ListableBeanFactory beans;
+    private volatile @Nullable CompletableFuture<Boolean> stopped;
+
+    DeclarableBeans(ListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /** Waits for the first attempt, but an unavailable broker does not prevent the start. */
+    @Override
+    public void start() {
+        var stopping = new CompletableFuture<Boolean>();
+        stopped = stopping;
+        if (Stream.of(Declarable.class, Declarables.class).allMatch(it -> beans.getBeanNamesForType(it).length == 0)) {
+            return;
+        }
+        List<RabbitAdmin> admins = beans.getBeansOfType(AmqpAdmin.class).values().stream()
+                .flatMap(it ->
+                        it instanceof RabbitAdmin admin && admin.isAutoStartup() ? Stream.of(admin) : Stream.empty())
+                .toList();
+        var attempted = new CompletableFuture<Boolean>();
+        Waits.thread("declarations", () -> keepDeclared(admins, attempted, stopping))
+                .start();
+        try {
+            Waits.happens(attempted, INTERVAL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void keepDeclared(
+            List<RabbitAdmin> admins, CompletableFuture<Boolean> attempted, CompletableFuture<Boolean> stopping)
+            throws InterruptedException {
+        var problems = new ProblemLog(log);
+        boolean hasFailed = false;
+        do {
+            try {
+                for (RabbitAdmin admin : admins) {
+                    // This reconnects, and the admin declares the beans on each new connection.
+                    admin.getRabbitTemplate().execute(channel -> channel.isOpen());
+                    if (hasFailed) {
+                        admin.initialize();
+                    }
+                }
+                hasFailed = false;
+                problems.allEnded("The application's Queue, Exchange and Binding beans are declared");
+            } catch (RuntimeException e) {
+                hasFailed = true;
+                if (!stopping.isDone()) {
+                    problems.occurred(
+                            "declaring",
+                            "The application's Queue, Exchange and Binding beans cannot be declared, which is retried: "
+                                    + Failures.inWords(Failures.deepest(e)));
+                }
+            }
+            attempted.complete(true);
+        } while (!admins.isEmpty() && !Waits.happens(stopping, INTERVAL));
+    }
+
+    @Override
+    public void stop() {
+        var stopping = stopped;
+        stopped = null;
+        if (stopping != null) {
+            stopping.complete(true);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return stopped != null;
+    }
+
+    @Override
+    public int getPhase() {
+        return WarrenTemplate.BEFORE_REQUESTS - 1;
+    }
+}

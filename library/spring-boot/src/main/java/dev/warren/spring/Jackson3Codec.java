@@ -1,0 +1,96 @@
+package dev.warren.spring;
+
+import dev.warren.internal.json.CheckedCodec;
+import dev.warren.internal.json.EventClass;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.Version;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reports only the original message of a failure, because the full one can quote personal data. */
+record Jackson3Codec(ObjectMapper mapper) implements CheckedCodec {
+
+    static @Nullable CheckedCodec ofApplication(BeanFactory beans) {
+        var mapper = beans.getBeanProvider(ObjectMapper.class).getIfAvailable();
+        return mapper == null ? null : new Jackson3Codec(mapper);
+    }
+
+    /** Like Warren's default mapper, it keeps offsets and accepts a message from before a field was added. */
+    static CheckedCodec byDefault() {
+        var mapper = JsonMapper.builder()
+                .findAndAddModules()
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+        mapper.annotationIntrospector(
+                AnnotationIntrospector.pair(mapper.annotationIntrospector(), new BooleanAliases()));
+        return new Jackson3Codec(mapper.build());
+    }
+
+    @Override
+    public byte[] write(Object event) throws IOException {
+        try {
+            return mapper.writeValueAsBytes(event);
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
+    }
+
+    @Override
+    public Object read(byte[] json, Type type) throws IOException {
+        try {
+            return mapper.readValue(json, mapper.constructType(type));
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
+    }
+
+    @Override
+    public int jacksonVersion(Class<?> event) {
+        return 3;
+    }
+
+    @Override
+    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
+        try {
+            var unused = mapper.readValue("{}", type);
+            return Optional.empty();
+        } catch (JacksonException e) {
+            return EventClass.creationProblem(type, e instanceof InvalidDefinitionException, e.getOriginalMessage());
+        } catch (RuntimeException rejectedByTheClass) {
+            return Optional.empty();
+        }
+    }
+
+    /** See {@link EventClass#alias}. */
+    private static final class BooleanAliases extends AnnotationIntrospector {
+        @Override
+        public Version version() {
+            return Version.unknownVersion();
+        }
+
+        @Override
+        public @Nullable List<PropertyName> findPropertyAliases(MapperConfig<?> config, Annotated member) {
+            if (!(member instanceof AnnotatedParameter parameter)) {
+                return null;
+            }
+            String name = config.getAnnotationIntrospector().findImplicitPropertyName(config, parameter);
+            return EventClass.alias(parameter.getDeclaringClass(), name)
+                    .map(it -> List.of(new PropertyName(it)))
+                    .orElse(null);
+        }
+    }
+}

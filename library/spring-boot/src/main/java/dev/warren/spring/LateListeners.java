@@ -1,0 +1,45 @@
+package dev.warren.spring;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+/** Reports a listener that was not found at startup, because its lazy bean is declared with a supertype. */
+final class LateListeners implements BeanPostProcessor, SmartInitializingSingleton {
+    private static final Logger log = LoggerFactory.getLogger(LateListeners.class);
+
+    private final ConfigurableListableBeanFactory beans;
+    private volatile @Nullable Set<String> known;
+
+    LateListeners(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        known = ListenerMethod.findAll(beans).stream().map(ListenerMethod::bean).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        Set<String> listeners = known;
+        if (listeners != null
+                && !listeners.contains(name)
+                && beans.containsBeanDefinition(name)
+                && beans.isSingleton(name)
+                && !ListenerMethod.declaredIn(ClassUtils.getUserClass(bean)).isEmpty()) {
+            log.error(
+                    "The @WarrenListener methods of the bean '{}' are never called, because it was created after the"
+                            + " start. Declare {} as the return type of its @Bean method, or add @Lazy(false)",
+                    name,
+                    ClassUtils.getUserClass(bean).getName());
+        }
+        return bean;
+    }
+}

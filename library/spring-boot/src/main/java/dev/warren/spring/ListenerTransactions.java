@@ -1,0 +1,166 @@
+package dev.warren.spring;
+
+import dev.warren.internal.listener.ListenerTransaction;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Transactions;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
+import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Applies the {@code @Transactional} of each listener to the transaction that marks its event as handled. */
+final class ListenerTransactions {
+    private static final Logger log = LoggerFactory.getLogger(ListenerTransactions.class);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final ApplicationTransactions transactions;
+    private final Runnable awaitStart;
+    /** Listeners with equal attributes get the same object, so that they can share a batch. */
+    private final Map<List<?>, Transactions> byAttributes = new HashMap<>();
+
+    ListenerTransactions(
+            ConfigurableListableBeanFactory beans, ApplicationTransactions transactions, Runnable awaitStart) {
+        this.beans = beans;
+        this.transactions = transactions;
+        this.awaitStart = awaitStart;
+    }
+
+    /** Returns the attribute of Spring's or Jakarta's annotation on the method or its class. */
+    static @Nullable TransactionAttribute attribute(
+            ConfigurableListableBeanFactory beans, Class<?> type, Method method) {
+        var source = new AnnotationTransactionAttributeSource(false);
+        source.setEmbeddedValueResolver(beans::resolveEmbeddedValue);
+        return source.getTransactionAttribute(method, type);
+    }
+
+    /** @throws IllegalArgumentException if the transaction manager cannot do what the annotation asks */
+    ListenerTransaction of(ListenerMethod listener) {
+        var attribute = attribute(beans, listener.type(), listener.method());
+        if (attribute == null || !listener.options().transactional()) {
+            return ListenerTransaction.usual(transactions::flush);
+        }
+        if (!(new Managers().of(attribute, listener.type()) instanceof PlatformTransactionManager manager)
+                || !transactions.isOnDatabase(manager)) {
+            return onAnotherResource(listener, attribute);
+        }
+        var outer = new EventTemplate(manager, attribute);
+        boolean isUsual = transactions.isManager(manager)
+                && attribute.getIsolationLevel() == TransactionDefinition.ISOLATION_DEFAULT
+                && attribute.getTimeout() == TransactionDefinition.TIMEOUT_DEFAULT
+                && attribute.getLabels().isEmpty();
+        if (!isUsual || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NESTED) {
+            rehearse(outer, new TransactionTemplate(manager, attribute));
+        }
+        Transactions own = byAttributes.computeIfAbsent(
+                List.of(manager, outer.toString(), List.copyOf(attribute.getLabels())), key -> events -> {
+                    awaitStart.run();
+                    transactions.handle(outer, events);
+                });
+        return new ListenerTransaction(
+                isUsual ? Optional.empty() : Optional.of(own),
+                attribute.isReadOnly(),
+                failure -> hasNoRollbackRule(attribute, failure),
+                transactions::flush);
+    }
+
+    private ListenerTransaction onAnotherResource(ListenerMethod listener, TransactionAttribute attribute) {
+        if (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_MANDATORY) {
+            throw new IllegalArgumentException(
+                    "propagation MANDATORY needs a transaction of its own transaction manager. Remove the propagation");
+        }
+        log.warn(
+                "{} uses the transaction manager of another database. Its changes there are committed before the event"
+                        + " is marked as handled, so they can be repeated",
+                listener.name());
+        return ListenerTransaction.usual(transactions::flush);
+    }
+
+    private void rehearse(TransactionTemplate outer, TransactionTemplate listener) {
+        Integer level;
+        try {
+            level = outer.execute(event -> listener.execute(
+                    call -> transactions.inCurrent("read the isolation level", Connection::getTransactionIsolation)));
+        } catch (TransactionException e) {
+            throw new IllegalArgumentException(
+                    "its transaction manager cannot apply %s to the event's transaction (%s). Remove that attribute, or set transactional = false"
+                            .formatted(listener, Failures.inWords(e)),
+                    e);
+        }
+        int wanted = outer.getIsolationLevel();
+        if (wanted != TransactionDefinition.ISOLATION_DEFAULT && Objects.requireNonNull(level) < wanted) {
+            throw new IllegalArgumentException(
+                    "its transaction manager ignores the isolation in %s. Set it on the pool instead"
+                            .formatted(listener));
+        }
+    }
+
+    /** Spring also commits after a checked exception without a rule. A listener does not. */
+    private static boolean hasNoRollbackRule(TransactionAttribute attribute, Throwable failure) {
+        return !attribute.rollbackOn(failure)
+                && attribute instanceof RuleBasedTransactionAttribute rules
+                && rules.getRollbackRules().stream()
+                        .anyMatch(it -> it instanceof NoRollbackRuleAttribute && it.getDepth(failure) >= 0);
+    }
+
+    /** Chooses a transaction manager as the listener's own advice will. */
+    private final class Managers extends TransactionInterceptor {
+        @Nullable
+        TransactionManager of(TransactionAttribute attribute, Class<?> type) {
+            setBeanFactory(beans);
+            beans.getBeanProvider(TransactionManagementConfigurer.class)
+                    .ifUnique(it -> setTransactionManager(it.annotationDrivenTransactionManager()));
+            try {
+                return determineTransactionManager(attribute, type);
+            } catch (BeansException e) {
+                throw new IllegalArgumentException("its transaction manager was not found: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** The listener's attributes for a new read-write transaction. A custom manager finds the labels here. */
+    private static final class EventTemplate extends TransactionTemplate implements TransactionAttribute {
+        private final TransactionAttribute declared;
+
+        EventTemplate(PlatformTransactionManager manager, TransactionAttribute declared) {
+            super(manager, declared);
+            this.declared = declared;
+            setPropagationBehavior(PROPAGATION_REQUIRED);
+            setReadOnly(false);
+        }
+
+        @Override
+        public @Nullable String getQualifier() {
+            return declared.getQualifier();
+        }
+
+        @Override
+        public Collection<String> getLabels() {
+            return declared.getLabels();
+        }
+
+        @Override
+        public boolean rollbackOn(Throwable failure) {
+            return true;
+        }
+    }
+}
