@@ -921,6 +921,7 @@
                 <module>examples/micronaut</module>
                 <module>tools/released</module>
                 <module>tools/spring-versions</module>
+                <module>tools/languages</module>
             </modules>
         </profile>
         <profile>

@@ -11,6 +11,7 @@
     <description>Runs examples/spring-boot and the tests in src/ on each supported version of Spring Boot.</description>
 
     <modules>
+        <module>3.4</module>
         <module>3.5</module>
         <module>4.0</module>
         <module>4.1</module>

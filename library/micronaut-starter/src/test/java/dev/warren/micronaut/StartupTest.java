@@ -1,17 +1,22 @@
 package dev.warren.micronaut;
 
+import static io.micronaut.transaction.TransactionDefinition.Propagation.MANDATORY;
 import static io.micronaut.transaction.TransactionDefinition.Propagation.REQUIRES_NEW;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rabbitmq.client.Channel;
 import dev.warren.Event;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.messaging.annotation.SendTo;
 import io.micronaut.scheduling.annotation.Async;
 import io.micronaut.transaction.annotation.Transactional;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +36,7 @@ class StartupTest {
     @Singleton
     @Requires(property = "listener", value = "future")
     static class Deferred {
+        @Transactional
         @WarrenListener
         CompletableFuture<Left> on(Left left) {
             return CompletableFuture.completedFuture(left);
@@ -66,12 +72,71 @@ class StartupTest {
         void on(Left left) {}
     }
 
+    @Singleton
+    @Requires(property = "listener", value = "channel")
+    static class Acknowledging {
+        @WarrenListener
+        void on(Left left, Channel channel) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "list")
+    static class Batch {
+        @WarrenListener
+        void on(List<Left> all) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "reply")
+    static class Replying {
+        @WarrenListener
+        @SendTo("replies")
+        String on(Left left) {
+            return "ok";
+        }
+    }
+
+    @Event("club.missed.v1")
+    record Missed(String member) {}
+
+    @Singleton
+    @Requires(property = "listener", value = "event")
+    static class Returning {
+        @WarrenListener
+        Missed on(Left left) {
+            return new Missed(left.member());
+        }
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "stream")
+    static class Unfinished {
+        @WarrenListener
+        Stream<String> on(Left left) {
+            return Stream.of();
+        }
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "mandatory")
+    static class Mandatory {
+        @Transactional(propagation = MANDATORY)
+        @WarrenListener(transactional = false)
+        void on(Left left) {}
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             listener | async | Invalid @WarrenListener on background.on: it is asynchronous
-            listener | future | Invalid @WarrenListener on deferred.on: it is asynchronous
+            listener | future | Invalid @WarrenListener on deferred.on: with @Transactional, an asynchronous method
             listener | requires-new | Invalid @WarrenListener on separate.on: propagation REQUIRES_NEW leaves
             listener | parameters | Invalid @WarrenListener on greedy.on: it must take one event
+            listener | channel | Invalid @WarrenListener on acknowledging.on: it cannot take a com.rabbitmq.client.Channel
+            listener | list | Invalid @WarrenListener on batch.on: it cannot take a java.util.List
+            listener | reply | Invalid @WarrenListener on replying.on: with @SendTo
+            listener | event | Invalid @WarrenListener on returning.on: the Missed that it returns would not be sent
+            listener | stream | Invalid @WarrenListener on unfinished.on: Warren cannot wait
+            listener | mandatory | Invalid @WarrenListener on mandatory.on: propagation MANDATORY
             listener | duration | Invalid @WarrenListener on vague.on: timeout must be a duration such as 500ms but was soon
             listener | delay | Invalid @WarrenListener on delayed.on: retryDelay and maxRetryDelay need a number
             listener | none | Warren needs a PostgreSQL data source

@@ -2,6 +2,7 @@ package dev.warren.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.jwk.source.ImmutableSecret;
 import dev.warren.Event;
 import dev.warren.console.Client;
 import dev.warren.console.ConsoleServer;
@@ -11,7 +12,9 @@ import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.spring.WarrenListener;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,13 @@ import org.springframework.security.config.annotation.web.configuration.EnableWe
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
+import org.springframework.security.oauth2.jwt.JwsHeader;
+import org.springframework.security.oauth2.jwt.JwtClaimsSet;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
@@ -153,6 +163,48 @@ class SpringConsoleIT {
 
             assertThat(Client.of(port).get("/api/session").body()).contains("\"service\":\"mill\"");
             assertThat(Client.of(port(application)).get("/warren/").status()).isEqualTo(404);
+        }
+    }
+
+    static class Tokens {
+        static final SecretKeySpec KEY = new SecretKeySpec(new byte[32], "HmacSHA256");
+
+        @Bean
+        JwtDecoder tokens() {
+            return NimbusJwtDecoder.withSecretKey(KEY).build();
+        }
+
+        static String bearer(String role) {
+            var claims = JwtClaimsSet.builder()
+                    .subject("ada")
+                    .claim("roles", List.of(role))
+                    .build();
+            var header = JwsHeader.with(MacAlgorithm.HS256).build();
+            return "Bearer "
+                    + new NimbusJwtEncoder(new ImmutableSecret<>(KEY))
+                            .encode(JwtEncoderParameters.from(header, claims))
+                            .getTokenValue();
+        }
+    }
+
+    @Test
+    void the_recipe_for_a_resource_server_takes_the_roles_from_the_token() throws IOException {
+        String sources = ResourceServerConsole.class.getName() + "," + Tokens.class.getName();
+        try (var application = start("--warren.console.enabled=true", "--spring.main.sources=" + sources)) {
+            Client client = Client.of(port(application));
+            String pause = "/warren/api/handlers/pause?name=sacks";
+
+            assertThat(client.get("/warren/").status()).isEqualTo(401);
+            assertThat(client.with("Authorization", Tokens.bearer("CUSTOMER"))
+                            .get("/warren/")
+                            .body())
+                    .contains("ROLE_MISSING");
+            Client reader = client.with("Authorization", Tokens.bearer("WARREN_READ"));
+            assertThat(reader.get("/warren/").body()).contains("<title>Warren console");
+            assertThat(reader.changing().post(pause, "{}").body()).contains("READ_ONLY");
+            Client operator = client.with("Authorization", Tokens.bearer("WARREN_CHANGE"));
+            assertThat(operator.changing().post(pause, "{}").status()).isEqualTo(200);
+            assertThat(operator.get("/warren/api/activity").body()).contains("ada");
         }
     }
 

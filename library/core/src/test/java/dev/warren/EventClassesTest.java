@@ -1,0 +1,87 @@
+package dev.warren;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EventClassesTest {
+    @Event("class.two.v1")
+    static final class WithoutCreator {
+        WithoutCreator(String id, int count) {}
+
+        WithoutCreator(String id, long count) {}
+    }
+
+    @Event("class.inner.v1")
+    @SuppressWarnings("ClassCanBeStatic") // that is its mistake
+    final class Inner {}
+
+    @Event("class.abstract.v1")
+    interface Abstract {}
+
+    @Event("class.strict.v1")
+    record Strict(String id, Runnable neverSet) {
+        Strict {
+            Objects.requireNonNull(id);
+        }
+    }
+
+    @Event("class.text.v1")
+    record Text(@JsonValue String id) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        Text {}
+    }
+
+    @Event("class.polymorphic.v1")
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+    @JsonSubTypes(@JsonSubTypes.Type(Variant.class))
+    sealed interface Polymorphic {}
+
+    record Variant(String id) implements Polymorphic {}
+
+    sealed interface Shape {}
+
+    @Event("class.circle.v1")
+    record Circle(String id) implements Shape {}
+
+    @Event("class.square.v1")
+    record Square(String id) implements Shape {}
+
+    private static WarrenBuilder consuming(Class<?> event) {
+        return Warren.service("classes").on(event, (it, transaction) -> {});
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {WithoutCreator.class, Inner.class, Abstract.class})
+    void a_class_that_cannot_be_created_is_refused_at_startup(Class<?> event) {
+        assertThatThrownBy(consuming(event)::start).hasMessageContainingAll(event.getName(), "Make it a record");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Strict.class, Text.class, Polymorphic.class})
+    void a_class_that_only_rejects_an_empty_object_is_accepted(Class<?> event) {
+        assertThatNoException().isThrownBy(consuming(event)::checkEventClasses);
+    }
+
+    @Test
+    void a_sealed_type_stands_for_the_events_that_it_permits_unless_it_is_one() {
+        assertThat(consuming(Shape.class).participant().consumes()).containsOnly("class.circle.v1", "class.square.v1");
+        assertThat(consuming(Polymorphic.class)
+                        .contract()
+                        .read()
+                        .apply(
+                                "class.polymorphic.v1",
+                                "{\"@type\":\"EventClassesTest$Variant\",\"id\":\"a\"}".getBytes(UTF_8)))
+                .isEqualTo(new Variant("a"));
+    }
+}

@@ -1,0 +1,315 @@
+package dev.warren.micronaut;
+
+import dev.warren.Event;
+import dev.warren.WarrenBuilder;
+import dev.warren.messaging.database.Sql;
+import io.micronaut.aop.Around;
+import io.micronaut.aop.InterceptorBean;
+import io.micronaut.aop.MethodInterceptor;
+import io.micronaut.aop.MethodInvocationContext;
+import io.micronaut.context.annotation.Prototype;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.core.bind.annotation.Bindable;
+import io.micronaut.messaging.annotation.MessageBody;
+import io.micronaut.messaging.annotation.MessageHeader;
+import io.micronaut.retry.annotation.Retryable;
+import io.micronaut.transaction.TransactionDefinition.Isolation;
+import io.micronaut.transaction.annotation.Transactional;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import kotlin.Unit;
+import kotlin.coroutines.Continuation;
+import kotlin.coroutines.CoroutineContext;
+import kotlinx.coroutines.DelayKt;
+import reactor.core.publisher.Mono;
+
+/** One listener for each feature. Each writes notes that begin with the subject of its event. */
+@Singleton
+@Requires(property = "micronaut.application.name", value = "features")
+class Features implements WarrenCustomizer {
+    @Event("feature.isolated.v1")
+    record Isolated(String id) {}
+
+    @Event("feature.slow.v1")
+    record Slow(String id) {}
+
+    @Event("feature.read.v1")
+    record Read(String id, boolean writes) {}
+
+    @Event("feature.kept.v1")
+    record Kept(String id, boolean matchesRule) {}
+
+    @Event("feature.kept-by-jakarta.v1")
+    record KeptByJakarta(String id) {}
+
+    @Event("feature.elsewhere.v1")
+    record Elsewhere(String id) {}
+
+    @Event("feature.future.v1")
+    record Later(String id, boolean fails) {}
+
+    @Event("feature.reactive.v1")
+    record Reactive(String id, boolean fails) {}
+
+    @Event("feature.suspended.v1")
+    record Suspended(String id) {}
+
+    @Event("feature.valued.v1")
+    record Valued(String id) {}
+
+    @Event("feature.headed.v1")
+    record Headed(String id) {}
+
+    @Introspected
+    @Event("feature.validated.v1")
+    record Validated(String id, @NotBlank String name) {}
+
+    @Event("feature.generic.v1")
+    record Generic<T>(String id, T content) {}
+
+    @Event("feature.inherited.v1")
+    record Inherited(String id) {}
+
+    @Event("feature.repeated.v1")
+    record Repeated(String id) {}
+
+    @Event("feature.echoed.v1")
+    record Echoed(String id) {}
+
+    @Event("feature.swallowed.v1")
+    record Swallowed(String id) {}
+
+    sealed interface Shape {}
+
+    @Event("feature.circle.v1")
+    record Circle(String id) implements Shape {}
+
+    @Event("feature.square.v1")
+    record Square(String id) implements Shape {}
+
+    record Line(int cents) {}
+
+    @Around
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Swallowing {}
+
+    @InterceptorBean(Swallowing.class)
+    static class Fallback implements MethodInterceptor<Object, Object> {
+        @Override
+        public Object intercept(MethodInvocationContext<Object, Object> call) {
+            try {
+                return call.proceed();
+            } catch (Exception e) {
+                ((Features) call.getTarget()).note("swallowed fallback");
+                return null;
+            }
+        }
+    }
+
+    abstract static class Base<E> {
+        @Inject
+        Features features;
+
+        @WarrenListener
+        public void on(E event) {
+            features.note("inherited " + event);
+        }
+    }
+
+    @Prototype
+    @Requires(property = "micronaut.application.name", value = "features")
+    static class Derived extends Base<Inherited> {}
+
+    final List<String> seen = new CopyOnWriteArrayList<>();
+    private final AtomicInteger repeats = new AtomicInteger();
+
+    @Inject
+    Connection connection;
+
+    @Inject
+    WarrenTemplate warren;
+
+    @Override
+    public void customize(WarrenBuilder service) {
+        for (Class<?> type : Features.class.getDeclaredClasses()) {
+            if (type.isAnnotationPresent(Event.class)) {
+                service.publishes(type);
+            }
+        }
+    }
+
+    List<String> texts(String query, Object... values) {
+        try {
+            return Sql.select(connection, query, row -> row.columns().getString(1), values);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    void note(String text) {
+        texts("insert into notes values (?) returning text", text);
+    }
+
+    private String show(String setting) {
+        return texts("show " + setting).getFirst();
+    }
+
+    @Transactional
+    <T> T inTransaction(Callable<T> work) throws Exception {
+        return work.call();
+    }
+
+    @Transactional(readOnly = true)
+    void publishReadOnly() {
+        warren.publish(new Echoed("no"));
+    }
+
+    @WarrenListener
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    void on(Isolated event) {
+        note(event.id() + " " + show("transaction_isolation"));
+    }
+
+    @WarrenListener(retries = 0)
+    @Transactional(timeout = 1)
+    void on(Slow event) {
+        note(event.id());
+        texts("select pg_sleep(30)");
+    }
+
+    @WarrenListener(retries = 0)
+    @Transactional(readOnly = true)
+    void on(Read event) {
+        if (event.writes()) {
+            note(event.id());
+        }
+        seen.add(event.id() + " " + show("transaction_read_only"));
+    }
+
+    @WarrenListener(retries = 1, retryDelay = "5ms")
+    @Transactional(noRollbackFor = IllegalArgumentException.class)
+    void on(Kept event) throws IOException {
+        note(event.id());
+        if (event.matchesRule()) {
+            throw new IllegalArgumentException("declined");
+        }
+        throw new IOException("checked");
+    }
+
+    @WarrenListener(retries = 0, batchSize = 10)
+    @jakarta.transaction.Transactional(dontRollbackOn = IllegalArgumentException.class)
+    void on(KeptByJakarta event) {
+        note(event.id());
+        throw new IllegalArgumentException("declined");
+    }
+
+    @WarrenListener
+    @Transactional(transactionManager = "default", isolation = Isolation.REPEATABLE_READ)
+    void on(Elsewhere event) {
+        note(event.id() + " " + show("transaction_isolation"));
+    }
+
+    @WarrenListener(retries = 0)
+    CompletableFuture<Void> on(Later event) {
+        note(event.id());
+        return CompletableFuture.runAsync(() -> failIf(event.fails()));
+    }
+
+    @WarrenListener(retries = 0)
+    Mono<Void> on(Reactive event) {
+        return Mono.fromRunnable(() -> {
+            note(event.id());
+            failIf(event.fails());
+        });
+    }
+
+    /** What Kotlin compiles from a suspend function that calls {@code delay} and then writes. */
+    @WarrenListener
+    Object on(Suspended event, Continuation<? super Unit> caller) {
+        var afterDelay = new Continuation<Unit>() {
+            @Override
+            public CoroutineContext getContext() {
+                return caller.getContext();
+            }
+
+            @Override
+            public void resumeWith(Object result) {
+                note(event.id());
+                caller.resumeWith(Unit.INSTANCE);
+            }
+        };
+        return DelayKt.delay(5, afterDelay);
+    }
+
+    private static void failIf(boolean fails) {
+        if (fails) {
+            throw new IllegalStateException("the mail server is down");
+        }
+    }
+
+    @WarrenListener
+    boolean on(Valued event) {
+        note(event.id());
+        return true;
+    }
+
+    @WarrenListener
+    void on(
+            @MessageHeader("count") int count,
+            @MessageBody Headed event,
+            @MessageHeader @Bindable(defaultValue = "kg") String unit,
+            @MessageHeader("none") Optional<String> none) {
+        note(event.id() + " " + count + " " + unit + " " + none);
+    }
+
+    @WarrenListener(retries = 0)
+    void on(@Valid Validated event) {
+        note(event.id());
+    }
+
+    @WarrenListener
+    void on(Generic<Line> event) {
+        note(event.id() + " " + event.content().cents());
+    }
+
+    @WarrenListener
+    void on(Shape shape) {
+        note("shape " + shape);
+    }
+
+    @WarrenListener(retries = 0)
+    @Retryable(delay = "1ms")
+    @Transactional
+    void on(Repeated event) {
+        int call = repeats.incrementAndGet();
+        note(event.id() + " call " + call);
+        warren.publish(new Echoed(event.id() + " echo " + call));
+        failIf(call < 3);
+    }
+
+    @WarrenListener
+    void on(Echoed event) {
+        note(event.id());
+    }
+
+    @WarrenListener(retries = 0)
+    @Swallowing
+    void on(Swallowed event) {
+        note(event.id() + " half");
+        texts("select 1 from no_such_table");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.warren.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.internal.json.CheckedCodec;
+import dev.warren.internal.json.EventClassCheck;
+import dev.warren.internal.json.Jackson2Codec;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
+
+class BothJacksonsCodecTest {
+    private final CheckedCodec codec = new BothJacksonsCodec();
+    private final CheckedCodec released = new Jackson2Codec(Jackson2Codec.defaultMapper());
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    record Line(String itemName, long amountCents) {}
+
+    record Paid(String orderId, List<Line> lines) {}
+
+    record Plain(String zebra, Duration apple, ZonedDateTime at) {}
+
+    record Mixed(
+            Line line,
+
+            @com.fasterxml.jackson.databind.annotation.JsonDeserialize(as = String.class)
+            Object note) {}
+
+    private static final Paid PAID = new Paid("A1", List.of(new Line("pen", 4200)));
+
+    @Test
+    void annotations_of_jackson_3_apply_at_any_depth() throws IOException {
+        byte[] json = codec.write(PAID);
+
+        assertThat(json).asString(UTF_8).contains("\"amount_cents\":4200");
+        assertThat(codec.read(json, Paid.class)).isEqualTo(PAID);
+        assertThat(codec.read("{\"item_name\":\"pen\",\"new\":1}".getBytes(UTF_8), Line.class))
+                .isEqualTo(new Line("pen", 0));
+    }
+
+    @Test
+    void a_message_that_was_written_without_the_annotations_keeps_its_values() throws IOException {
+        assertThat(codec.read(released.write(PAID), Paid.class)).isEqualTo(PAID);
+    }
+
+    @Test
+    void the_messages_of_other_classes_do_not_change() throws IOException {
+        var plain = new Plain("z", Duration.ofSeconds(90), ZonedDateTime.parse("2027-01-01T08:00+09:00[Asia/Tokyo]"));
+
+        assertThat(codec.write(plain)).isEqualTo(released.write(plain));
+    }
+
+    @Test
+    void annotations_that_the_mapper_would_ignore_are_refused() {
+        assertThatThrownBy(() -> EventClassCheck.consumed(released, Paid.class, Paid.class, false))
+                .hasMessageContainingAll("Paid", "@JsonNaming in Line", "Jackson 3", "codec(");
+        assertThatThrownBy(() -> EventClassCheck.consumed(codec, Mixed.class, Mixed.class, false))
+                .hasMessageContaining("@JsonDeserialize in Mixed");
+    }
+}
