@@ -60,7 +60,7 @@ class TransactIT {
     @BeforeEach
     void reset() {
         RECEIVED.clear();
-        checksBefore = RecordingDriver.count(DATABASE, "select id from /*warren.*/outbox");
+        checksBefore = RecordingDriver.count(DATABASE, "select id from outbox");
     }
 
     @Test
@@ -151,7 +151,7 @@ class TransactIT {
     }
 
     private long checks() {
-        return RecordingDriver.count(DATABASE, "select id from /*warren.*/outbox") - checksBefore;
+        return RecordingDriver.count(DATABASE, "select id from outbox") - checksBefore;
     }
 
     /** An event that was sent by mistake arrives before the last one. */

@@ -10,9 +10,11 @@ import io.micronaut.core.type.Argument;
 import io.micronaut.inject.ExecutableMethod;
 import io.micronaut.messaging.annotation.MessageHeader;
 import io.micronaut.messaging.annotation.MessageHeaders;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Publisher;
 
@@ -32,7 +34,27 @@ record ListenerParameters(ConversionService conversions, String name, Executable
     }
 
     private static Type typeOf(Argument<?> argument) {
-        return argument.getTypeParameters().length == 0 ? argument.getType() : argument.asParameterizedType();
+        return argument.getTypeParameters().length == 0 ? argument.getType() : new Generic(argument);
+    }
+
+    /** Micronaut's own parameterized type consists of arguments, not of classes, so Jackson cannot use it. */
+    private record Generic(Argument<?> argument) implements ParameterizedType {
+        @Override
+        public Type[] getActualTypeArguments() {
+            return Stream.of(argument.getTypeParameters())
+                    .map(ListenerParameters::typeOf)
+                    .toArray(Type[]::new);
+        }
+
+        @Override
+        public Type getRawType() {
+            return argument.getType();
+        }
+
+        @Override
+        public @Nullable Type getOwnerType() {
+            return argument.getType().getDeclaringClass();
+        }
     }
 
     private Parameter parameter(Argument<?> argument) {

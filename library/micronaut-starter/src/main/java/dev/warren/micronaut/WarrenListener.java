@@ -18,6 +18,9 @@ import org.apiguardian.api.API;
  * <p>An exception rolls back the transaction. The event is retried and finally becomes a dead letter; a
  * {@link dev.warren.messaging.NonRetryableException} makes it a dead letter immediately.
  *
+ * <p>The method's {@code @Transactional} attributes apply to that transaction, and an asynchronous result is awaited.
+ * The application does not start if a declaration cannot be honoured, such as {@code @Async} or {@code REQUIRES_NEW}.
+ *
  * <p>Listeners share one thread unless they set {@link #concurrency}. Durations use the format of
  * {@code application.properties}, such as {@code 500ms}, and can be property placeholders.
  */

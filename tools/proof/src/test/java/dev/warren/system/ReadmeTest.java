@@ -26,6 +26,7 @@ class ReadmeTest {
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/saga/Trips.java",
         "docs/library/spring-sagas.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
+        "docs/library/console.md, library/spring-boot/src/test/java/dev/warren/spring/console/ResourceServerConsole.java",
         "docs/library/deciders.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/library/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })

@@ -10,6 +10,7 @@ import org.springframework.security.web.SecurityFilterChain;
 
 /** The manual's recipe for the console behind an OAuth2 resource server. */
 class ResourceServerConsole {
+    // manual:begin
     @Bean
     @Order(1)
     SecurityFilterChain warrenConsole(HttpSecurity http) throws Exception {
@@ -24,4 +25,5 @@ class ResourceServerConsole {
                 .oauth2ResourceServer(it -> it.jwt(jwt -> jwt.jwtAuthenticationConverter(users)))
                 .build();
     }
+    // manual:end
 }

@@ -266,7 +266,7 @@ class TransactionPhasesIT {
     }
 
     private static long outboxChecks() {
-        return RecordingDriver.count(DATABASE, "select id from /*warren.*/outbox");
+        return RecordingDriver.count(DATABASE, "select id from outbox");
     }
 
     private static void inJdbcTransaction(Runnable action) {
