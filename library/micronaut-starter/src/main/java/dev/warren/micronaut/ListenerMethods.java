@@ -62,7 +62,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
             checkAnnotations(method, options);
             return new Listener(
                     name,
-                    new ListenerParameters(context.getConversionService(), name, method).signature(),
+                    new ListenerParameters(context.getConversionService(), name, bean, method).signature(),
                     options,
                     options.transactional() ? transaction(name, method) : USUAL,
                     arguments -> ((ExecutableMethod<Object, ?>) method).invoke(context.getBean(bean), arguments));

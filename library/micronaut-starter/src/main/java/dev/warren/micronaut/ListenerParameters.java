@@ -7,11 +7,14 @@ import io.micronaut.core.async.publisher.Publishers;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.convert.ConversionService;
 import io.micronaut.core.type.Argument;
+import io.micronaut.core.type.GenericPlaceholder;
+import io.micronaut.inject.BeanDefinition;
 import io.micronaut.inject.ExecutableMethod;
 import io.micronaut.messaging.annotation.MessageHeader;
 import io.micronaut.messaging.annotation.MessageHeaders;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,8 @@ import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Publisher;
 
 /** Reads a listener's parameters as Micronaut's messaging annotations declare them. */
-record ListenerParameters(ConversionService conversions, String name, ExecutableMethod<?, ?> method) {
+record ListenerParameters(
+        ConversionService conversions, String name, BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
 
     Signature signature() {
         var completion = new Completion(
@@ -33,27 +37,38 @@ record ListenerParameters(ConversionService conversions, String name, Executable
                 completion);
     }
 
-    private static Type typeOf(Argument<?> argument) {
-        return argument.getTypeParameters().length == 0 ? argument.getType() : new Generic(argument);
+    private Type typeOf(Argument<?> declared) {
+        Argument<?> argument = declared instanceof GenericPlaceholder<?> variable ? resolve(variable) : declared;
+        var arguments =
+                Stream.of(argument.getTypeParameters()).map(this::typeOf).toList();
+        return arguments.isEmpty() ? argument.getType() : new Generic(argument.getType(), arguments);
+    }
+
+    /** Micronaut does not always replace the type variable of a generic base class. */
+    private Argument<?> resolve(GenericPlaceholder<?> variable) {
+        return bean.getTypeArguments(method.getTargetMethod().getDeclaringClass()).stream()
+                .filter(it -> it.getName().equals(variable.getVariableName())
+                        && variable.getType().isAssignableFrom(it.getType())
+                        && !variable.getType().equals(it.getType()))
+                .findFirst()
+                .orElse(variable);
     }
 
     /** Micronaut's own parameterized type consists of arguments, not of classes, so Jackson cannot use it. */
-    private record Generic(Argument<?> argument) implements ParameterizedType {
+    private record Generic(Class<?> raw, List<Type> arguments) implements ParameterizedType {
         @Override
         public Type[] getActualTypeArguments() {
-            return Stream.of(argument.getTypeParameters())
-                    .map(ListenerParameters::typeOf)
-                    .toArray(Type[]::new);
+            return arguments.toArray(Type[]::new);
         }
 
         @Override
         public Type getRawType() {
-            return argument.getType();
+            return raw;
         }
 
         @Override
         public @Nullable Type getOwnerType() {
-            return argument.getType().getDeclaringClass();
+            return raw.getDeclaringClass();
         }
     }
 

@@ -108,7 +108,7 @@ class RefusedListenersTest {
             Jakarta          | Jakarta.on          | transactional = false
             Mandatory        | Mandatory.on        | MANDATORY
             Final            | Final.on            | Remove final
-            Supertype        | java.lang.Object    | @Event
+            Supertype        | Supertype.on        | @Event
             """)
     void the_error_names_the_listener_and_the_remedy(String listener, String name, String remedy) throws Exception {
         DisabledApplication.onH2()

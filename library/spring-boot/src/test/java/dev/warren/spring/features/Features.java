@@ -166,8 +166,8 @@ class Features {
         if (event.writes()) {
             note(event.id());
         }
-        spring.publishEvent(
-                new Committed(event.id() + " " + database.queryForObject("show transaction_read_only", String.class)));
+        ListenerFeaturesIT.COMMITTED.add(
+                event.id() + " " + database.queryForObject("show transaction_read_only", String.class));
     }
 
     @WarrenListener(retries = 1, retryDelay = "5ms")
