@@ -35,6 +35,9 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     private static final Logger log = LoggerFactory.getLogger(ListenerMethods.class);
     private static final ListenerTransaction USUAL = ListenerTransaction.usual(() -> {});
 
+    /** Micronaut maps this annotation to its own only if the application uses micronaut-data-processor. */
+    private static final String JAKARTA = "jakarta.transaction.Transactional";
+
     private record Found(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {}
 
     private final ApplicationContext context;
@@ -86,15 +89,14 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
             throw new IllegalArgumentException(
                     "with @SendTo, its result would not be sent. Publish the result with WarrenTemplate, and return void");
         }
-        if (!method.hasStereotype(Transactional.class)) {
-            return;
-        }
-        if (method.getReturnType().isAsyncOrReactive() || method.isSuspend()) {
+        if (method.hasStereotype(Transactional.class)
+                && (method.getReturnType().isAsyncOrReactive() || method.isSuspend())) {
             throw new IllegalArgumentException(
                     "with @Transactional, an asynchronous method would not run in the event's"
                             + " transaction. Remove @Transactional, or make the method blocking");
         }
         var propagation = method.enumValue(Transactional.class, "propagation", Propagation.class)
+                .or(() -> method.stringValue(JAKARTA).map(Propagation::valueOf))
                 .orElse(Propagation.REQUIRED);
         if (options.transactional() && LEAVING_THE_TRANSACTION.contains(propagation)) {
             throw new IllegalArgumentException(
@@ -109,7 +111,12 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     }
 
     private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method) {
-        if (!method.hasStereotype(Transactional.class) || !context.containsBean(DataSource.class)) {
+        if (!method.hasStereotype(Transactional.class)) {
+            List<Class<?>> kept = List.of(method.classValues(JAKARTA, "dontRollbackOn"));
+            return new ListenerTransaction(
+                    Optional.empty(), false, failure -> kept.stream().anyMatch(it -> it.isInstance(failure)), () -> {});
+        }
+        if (!context.containsBean(DataSource.class)) {
             return USUAL;
         }
         var transactions = context.getBean(ManagedTransactions.class);

@@ -125,6 +125,14 @@ class StartupTest {
         void on(Left left) {}
     }
 
+    @Singleton
+    @Requires(property = "listener", value = "jakarta")
+    static class Standard {
+        @jakarta.transaction.Transactional(jakarta.transaction.Transactional.TxType.NEVER)
+        @WarrenListener
+        void on(Left left) {}
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             listener | async | Invalid @WarrenListener on background.on: it is asynchronous
@@ -137,6 +145,7 @@ class StartupTest {
             listener | event | Invalid @WarrenListener on returning.on: the Missed that it returns would not be sent
             listener | stream | Invalid @WarrenListener on unfinished.on: Warren cannot wait
             listener | mandatory | Invalid @WarrenListener on mandatory.on: propagation MANDATORY
+            listener | jakarta | Invalid @WarrenListener on standard.on: propagation NEVER leaves
             listener | duration | Invalid @WarrenListener on vague.on: timeout must be a duration such as 500ms but was soon
             listener | delay | Invalid @WarrenListener on delayed.on: retryDelay and maxRetryDelay need a number
             listener | none | Warren needs a PostgreSQL data source
