@@ -212,7 +212,7 @@
             </build>
         </profile>
         <profile>
-            <!-- The full test run repeats the tests of frames and TLS with the oldest supported client, which is Spring Boot 3.5's. -->
+            <!-- The full test run repeats the tests of frames and TLS with the oldest supported client, which is Spring Boot 3.4's. -->
             <id>examples</id>
             <build>
                 <plugins>
@@ -234,7 +234,7 @@
                                         <dependency>
                                             <groupId>com.rabbitmq</groupId>
                                             <artifactId>amqp-client</artifactId>
-                                            <version>5.25.0</version>
+                                            <version>5.22.0</version>
                                         </dependency>
                                     </additionalClasspathDependencies>
                                 </configuration>

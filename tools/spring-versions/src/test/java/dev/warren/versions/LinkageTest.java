@@ -22,8 +22,9 @@ class LinkageTest {
 
     private static final int ASM = SpringAsmInfo.ASM_VERSION;
 
-    /** {@code BoundedFrames} calls these only from methods that an older client never calls. */
-    private static final String NEWER_CLIENT = "com/rabbitmq/client/impl/SocketFrameHandler\\.(flush|setFrameMax)\\(.*";
+    /** Warren calls these only from methods that an older client never calls. */
+    private static final String NEWER_CLIENT = "com/rabbitmq/client/(impl/SocketFrameHandler\\.(flush|setFrameMax)\\(.*"
+            + "|MetricsCollector\\.basic(Nack|Reject)\\(.*JZ\\)V)";
 
     private record Member(String owner, String signature) {}
 

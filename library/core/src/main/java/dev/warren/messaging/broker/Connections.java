@@ -49,8 +49,8 @@ public final class Connections {
 
     static void requireClient(String version) {
         // A repackaged client may not know its version, and then reports 0.0.0.
-        if (version.matches("([1-4]|5\\.(1?[0-9]|2[0-4]))\\..*")) {
-            throw new IllegalStateException(("com.rabbitmq:amqp-client must be 5.25.0 or newer but was %s."
+        if (version.matches("([1-4]|5\\.(1?[0-9]|2[01]))\\..*")) {
+            throw new IllegalStateException(("com.rabbitmq:amqp-client must be 5.22.0 or newer but was %s."
                             + " Set the version in the application's dependencies or dependency management")
                     .formatted(version));
         }
