@@ -59,6 +59,10 @@ final class Description {
     final Map<Class<?>, EventDefinition> named = new HashMap<>();
     final Map<Class<?>, Events.Upcast> upcasts = new LinkedHashMap<>();
     final Map<Class<?>, Type> genericTypes = new HashMap<>();
+
+    /** For errors: the name of a listener of each class. */
+    final Map<Class<?>, String> listeners = new HashMap<>();
+
     final Routing routing = new Routing();
     final SagaCatalog sagas = new SagaCatalog();
 
@@ -88,6 +92,12 @@ final class Description {
 
     private EventDefinition definition(Class<?> event) {
         EventDefinition definition = named.get(event);
+        if (!isEvent(event) && listeners.containsKey(event)) {
+            throw new IllegalArgumentException(
+                    ("Invalid @WarrenListener on %s: its parameter %s is not an event. Take a class with an annotation such"
+                                    + " as @Event(\"order.placed.v1\"), or name the class with the builder's event(…)")
+                            .formatted(listeners.get(event), event.getName()));
+        }
         return definition == null ? EventDefinition.annotated(event) : definition;
     }
 
@@ -111,6 +121,7 @@ final class Description {
             boolean isForeign = routes.hasSource(definition(event).name());
             EventClassCheck.consumed(checked, event, genericTypes.getOrDefault(event, event), isForeign);
         }
+        published.forEach(it -> EventClassCheck.requireContent(checked, it));
         published.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
     }
 

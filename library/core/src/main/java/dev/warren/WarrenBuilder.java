@@ -460,6 +460,12 @@ public final class WarrenBuilder {
         }
     }
 
+    /** Names the listener in an error about its event class. */
+    @API(status = API.Status.INTERNAL)
+    public void listensTo(Class<?> event, String listener) {
+        service.listeners.put(event, listener);
+    }
+
     /** Refuses the event classes that {@link #start()} would refuse. */
     @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {

@@ -73,6 +73,18 @@ class EventClassesTest {
         assertThatNoException().isThrownBy(consuming(event)::checkEventClasses);
     }
 
+    @Event("class.private.v1")
+    static final class WithoutGetters {
+        @SuppressWarnings("unused") // that is its mistake
+        private String id;
+    }
+
+    @Test
+    void a_class_that_would_be_sent_without_its_fields_is_refused() {
+        assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class)::checkEventClasses)
+                .hasMessageContainingAll("WithoutGetters would be sent as {}", "Add getters");
+    }
+
     @Test
     void a_sealed_type_stands_for_the_events_that_it_permits_unless_it_is_one() {
         assertThat(consuming(Shape.class).participant().consumes()).containsOnly("class.circle.v1", "class.square.v1");

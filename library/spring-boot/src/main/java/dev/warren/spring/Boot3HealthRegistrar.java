@@ -2,9 +2,10 @@ package dev.warren.spring;
 
 import dev.warren.Warren;
 import java.util.Map;
+import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
@@ -16,11 +17,9 @@ final class Boot3HealthRegistrar implements ImportBeanDefinitionRegistrar {
 
     private static final String PACKAGE = "org.springframework.boot.actuate.health.";
 
-    private final BeanFactory beans;
     private final ClassLoader classes;
 
-    Boot3HealthRegistrar(BeanFactory beans, ClassLoader classes) {
-        this.beans = beans;
+    Boot3HealthRegistrar(ClassLoader classes) {
         this.classes = classes;
     }
 
@@ -28,28 +27,44 @@ final class Boot3HealthRegistrar implements ImportBeanDefinitionRegistrar {
     public void registerBeanDefinitions(AnnotationMetadata importer, BeanDefinitionRegistry registry) {
         if (ClassUtils.isPresent(PACKAGE + "HealthIndicator", classes)) {
             var type = ClassUtils.resolveClassName(PACKAGE + "HealthIndicator", classes);
-            var definition = new RootBeanDefinition(type);
-            definition.setInstanceSupplier(() -> indicator(type, beans.getBean(WarrenTemplate.class)));
+            // Not an instance supplier, which AOT processing does not support.
+            var definition = new RootBeanDefinition(Indicator.class);
+            definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, type);
             registry.registerBeanDefinition("warrenHealthIndicator", definition);
         }
     }
 
-    private Object indicator(Class<?> type, WarrenTemplate template) {
-        MethodInterceptor indicator = call -> switch (call.getMethod().getName()) {
-            case "health" -> health(template.warren(), true);
-            case "getHealth" -> health(template.warren(), Boolean.TRUE.equals(call.getArguments()[0]));
-            default -> call.getMethod().invoke(this, call.getArguments());
-        };
-        return new ProxyFactory(type, indicator).getProxy(classes);
-    }
+    static final class Indicator implements FactoryBean<Object> {
+        private final WarrenTemplate template;
+        private final ClassLoader classes = Objects.requireNonNull(ClassUtils.getDefaultClassLoader());
 
-    private Object health(Warren warren, boolean withDetails) throws ReflectiveOperationException {
-        Object builder = ClassUtils.forName(PACKAGE + "Health", classes)
-                .getMethod(warren.isReady() ? "up" : "down")
-                .invoke(null);
-        if (withDetails) {
-            builder.getClass().getMethod("withDetails", Map.class).invoke(builder, warren.health());
+        Indicator(WarrenTemplate template) {
+            this.template = template;
         }
-        return builder.getClass().getMethod("build").invoke(builder);
+
+        @Override
+        public Class<?> getObjectType() {
+            return ClassUtils.resolveClassName(PACKAGE + "HealthIndicator", classes);
+        }
+
+        @Override
+        public Object getObject() {
+            MethodInterceptor indicator = call -> switch (call.getMethod().getName()) {
+                case "health" -> health(template.warren(), true);
+                case "getHealth" -> health(template.warren(), Boolean.TRUE.equals(call.getArguments()[0]));
+                default -> call.getMethod().invoke(this, call.getArguments());
+            };
+            return new ProxyFactory(getObjectType(), indicator).getProxy(classes);
+        }
+
+        private Object health(Warren warren, boolean withDetails) throws ReflectiveOperationException {
+            Object builder = ClassUtils.forName(PACKAGE + "Health", classes)
+                    .getMethod(warren.isReady() ? "up" : "down")
+                    .invoke(null);
+            if (withDetails) {
+                builder.getClass().getMethod("withDetails", Map.class).invoke(builder, warren.health());
+            }
+            return builder.getClass().getMethod("build").invoke(builder);
+        }
     }
 }

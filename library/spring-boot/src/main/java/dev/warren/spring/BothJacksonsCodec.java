@@ -108,6 +108,11 @@ final class BothJacksonsCodec implements CheckedCodec {
     }
 
     @Override
+    public boolean hidesAllFields(Class<?> event) {
+        return need(event) != Need.ANNOTATIONS && two.hidesAllFields(event);
+    }
+
+    @Override
     public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
         return reader(event).cannotCreate(event, type);
     }

@@ -92,7 +92,7 @@ class RefusedListenersTest {
 
     static class Supertype {
         @WarrenListener
-        public void on(Object anything) {}
+        public void on(String anything) {}
     }
 
     @ParameterizedTest

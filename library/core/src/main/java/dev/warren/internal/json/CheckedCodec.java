@@ -18,6 +18,11 @@ public interface CheckedCodec {
     /** Returns the major version of Jackson that converts an event class. */
     int jacksonVersion(Class<?> event);
 
+    /** Returns whether no field of a class would reach its JSON. */
+    default boolean hidesAllFields(Class<?> event) {
+        return false;
+    }
+
     /** Returns why no instance of a type can be created, where the type is the event class or part of it. */
     Optional<String> cannotCreate(Class<?> event, Class<?> type);
 }

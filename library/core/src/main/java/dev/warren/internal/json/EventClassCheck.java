@@ -31,6 +31,10 @@ public final class EventClassCheck {
     private static final String OTHER_MAPPER =
             "Or set a mapper that does, with warren.json=application in Spring Boot or with the builder's json(…) or codec(…)";
 
+    private static final String CREATE = """
+            Make it a record, or give it a constructor without parameters or with @JsonCreator. With Lombok, add \
+            @Jacksonized @Builder; with Kotlin, add jackson-module-kotlin""";
+
     private EventClassCheck() {}
 
     /**
@@ -41,14 +45,13 @@ public final class EventClassCheck {
     public static void consumed(CheckedCodec codec, Class<?> event, Type type, boolean isForeign) {
         var shape = new EventClass(type);
         ignoredAnnotations(codec, event, shape).findFirst().ifPresent(it -> refuse(event, it));
-        codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, """
-                %s. Make it a record, or give it a constructor without parameters or with @JsonCreator. With Lombok, add \
-                @Jacksonized @Builder; with Kotlin, add jackson-module-kotlin""".formatted(reason)));
+        codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, reason + ". " + CREATE));
         // Only a warning, because the field may always be null. Otherwise its events become dead letters.
         shape.parts().stream()
                 .filter(part -> !part.equals(event))
                 .forEach(part -> codec.cannotCreate(event, part)
-                        .ifPresent(it -> log.warn("{} cannot be read if it contains a {}: {}", event, part, it)));
+                        .ifPresent(it ->
+                                log.warn("{} cannot be read if it contains a {}: {}. {}", event, part, it, CREATE)));
         List<String> renamings = shape.parts().stream()
                 .flatMap(EventClassCheck::renamings)
                 .distinct()
@@ -60,6 +63,15 @@ public final class EventClassCheck {
                 refuse(event, problem);
             }
             log.warn("{} is read under the names of its fields: {}", event, problem);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the event would be sent without its content */
+    public static void requireContent(CheckedCodec codec, Class<?> event) {
+        if (codec.hidesAllFields(event)) {
+            throw new IllegalArgumentException(
+                    "The event class %s would be sent as {}, because Jackson sees none of its fields. Add getters, or make it a record"
+                            .formatted(event.getName()));
         }
     }
 

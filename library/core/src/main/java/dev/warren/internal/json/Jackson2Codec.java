@@ -14,10 +14,13 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ser.BeanSerializer;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.encoding.ZoneIds;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +70,19 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
             return EventClass.creationProblem(type, e instanceof InvalidDefinitionException, e.getOriginalMessage());
         } catch (IOException | RuntimeException rejectedByTheClass) {
             return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean hidesAllFields(Class<?> event) {
+        try {
+            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(event);
+            return EventClass.fields(event).findAny().isPresent()
+                    && !Modifier.isAbstract(event.getModifiers())
+                    && (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)
+                    && !serializer.properties().hasNext();
+        } catch (JsonProcessingException reportedWhenAnEventIsWritten) {
+            return false;
         }
     }
 

@@ -55,6 +55,7 @@ public record Listener(
     }
 
     private void addTo(WarrenBuilder service, Class<?> event, long unnamed) {
+        service.listensTo(event, name);
         signature.genericEvent().ifPresent(service::readsAs);
         if (!options.name().isEmpty()) {
             service.handler(options.name(), event, this::configure);

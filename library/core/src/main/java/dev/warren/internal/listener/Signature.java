@@ -93,7 +93,6 @@ public final class Signature {
         String remedy = switch (type.getName()) {
             case "com.rabbitmq.client.Channel", "io.micronaut.rabbitmq.bind.RabbitAcknowledgement" ->
                 "Warren acknowledges the message after the commit; throw an exception to reject it";
-            case "java.lang.Object" -> "Take a class with @Event, or a sealed type that permits such classes";
             case "org.springframework.amqp.core.Message", "com.rabbitmq.client.BasicProperties", "[B" ->
                 "Take the event and a MessageMetadata instead";
             default ->
