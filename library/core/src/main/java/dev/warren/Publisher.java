@@ -2,6 +2,7 @@ package dev.warren;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.internal.decider.Envelopes;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
@@ -133,9 +134,15 @@ final class Publisher {
     }
 
     /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
-    void publish(Connection transaction, EventScope scope, PublishedEvent event, @Nullable Invocation cause)
+    void publish(
+            Connection transaction,
+            EventScope scope,
+            Envelopes envelopes,
+            PublishedEvent event,
+            @Nullable Invocation cause)
             throws SQLException {
-        var message = messages.writeInScope(scope.scope(), event, causation(cause), trace(cause));
+        var message = envelopes.address(
+                event.sequence(), messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)));
         MessageSize.check(message.properties(), message.body());
         store(transaction, message, event, cause);
     }

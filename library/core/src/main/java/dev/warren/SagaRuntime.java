@@ -1,5 +1,9 @@
 package dev.warren;
 
+import dev.warren.internal.decider.Envelopes;
+import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.saga.SagaInterceptors;
+import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishedEvent;
@@ -37,8 +41,12 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         this.publisher = publisher;
         var infrastructure = messaging.infrastructure();
         Programs programs = service.sagas.programs(service.codec, service.events());
-        engine = new SagaEngine(programs, infrastructure.clock());
-        table = new SagaTable(programs, infrastructure.meters());
+        var services = SagaServices.of(
+                messaging.configuration().effectConcurrency(),
+                programs.definitions(),
+                new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
+        engine = new SagaEngine(programs, infrastructure.clock(), services);
+        table = new SagaTable(engine, infrastructure.meters());
         transactions = new SagaTransactions(engine, table, this);
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
     }
@@ -51,13 +59,18 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
             messaging.start(
                     new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
                     handlers);
+            messaging.progress().add(Unfinished.Kind.DUE, engine.services()::unfinished);
         }
         return messaging;
     }
 
     List<String> checkRelease(Connection transaction) throws SQLException {
-        return new ReleaseCheck(engine.programs(), service.sagas.removed)
+        var problems = new ReleaseCheck(engine.programs(), service.sagas.removed)
                 .beforeStart(transaction, engine.clock().instant());
+        if (problems.isEmpty() && !service.sagas.isEmpty()) {
+            engine.services().definitions().register(transaction);
+        }
+        return problems;
     }
 
     @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider
@@ -69,9 +82,20 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
 
     @Override
     public void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException {
+        publish(transaction, from, (sequence, message) -> message, event);
+    }
+
+    @Override
+    public void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException {
+        publish(transaction, from.key(), from, event);
+    }
+
+    private void publish(Connection transaction, SagaKey from, Envelopes envelopes, PublishedEvent event)
+            throws SQLException {
         publisher.publish(
                 transaction,
                 from,
+                envelopes,
                 event,
                 messaging.handlers().map(Handlers::current).orElse(null));
     }

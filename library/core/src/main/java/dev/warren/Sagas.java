@@ -13,6 +13,7 @@ import dev.warren.saga.SagaForecast;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
 import dev.warren.saga.WaitingSagas;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
@@ -114,13 +115,17 @@ public final class Sagas {
         return queries().find(key(saga, key));
     }
 
-    /** Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt. */
+    /** Sends a waiting step, or its compensation, again now. For a parked instance, it makes one more attempt,
+     * or calls the function again that has thrown. */
     public void retry(String saga, Object key, String step, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
         act(instance, new SagaInput.Retry(instance.key(), step), "RETRY", step, actor, null);
     }
 
-    /** Cancels a running instance, which compensates its steps. */
+    /**
+     * Cancels an instance that is running or whose function has thrown, which compensates its steps. If the function of
+     * {@code onFailure} has thrown, the instance ends without that event.
+     */
     public void cancel(String saga, Object key, String reason, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
         act(instance, new SagaInput.Cancel(instance.key(), reason), "CANCEL", null, actor, reason);
@@ -151,7 +156,13 @@ public final class Sagas {
                     throw new NoSuchElementException(
                             "Saga %s has no instance with the key %s".formatted(key.saga(), key.key()));
                 }
-                if (!transactions().apply(transaction, command)) {
+                // An instance that has failed already can only give up its final event.
+                boolean givesUp = input instanceof SagaInput.Cancel
+                        && stored.state() instanceof SagaState<?> state
+                        && state.reason() != null
+                        && SagaState.END.equals(stored.step());
+                var giveUp = new Command.SagaCommand(key, new SagaInput.MarkCompensated(key.key(), SagaState.END));
+                if (!transactions().apply(transaction, givesUp ? giveUp : command)) {
                     throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s"
                             .formatted(action, key.saga(), stored.status()));
                 }
@@ -186,7 +197,9 @@ public final class Sagas {
 
     <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
         return transactions()
-                .start(inSchema(transaction), transactions().engine().command(saga.name(), saga.start(data)));
+                .start(
+                        inSchema(transaction),
+                        transactions().engine().start(saga.name(), (SagaInput.Start) saga.start(data), null));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {

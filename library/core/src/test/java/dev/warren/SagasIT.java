@@ -340,7 +340,9 @@ class SagasIT {
         start(warren, TRIP, trip);
         start(warren, TRIP, other);
         Instant due = warren.sagas().find("trip", other.id()).orElseThrow().deadline();
-        workshop.execute("update publishing set last_at = last_at - interval '1 hour'");
+        workshop.execute("""
+                update warren_sagas set timeout_since = timeout_since - interval '2 hours';
+                update publishing set last_at = last_at - interval '1 hour'""");
         await().until(() -> warren.sagas()
                 .find("trip", other.id())
                 .orElseThrow()

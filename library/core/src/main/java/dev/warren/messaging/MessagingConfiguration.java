@@ -29,7 +29,8 @@ public record MessagingConfiguration(
 
         @Setting(
                 usual = "64",
-                meaning = "Maximum number of effects (calls to other systems) that run at the same time, 1 to 10,000")
+                meaning =
+                        "Maximum number of effects (calls to other systems) that run at the same time, 1 to 10,000; in sagas, for each effect")
         int effectConcurrency,
 
         @Setting(

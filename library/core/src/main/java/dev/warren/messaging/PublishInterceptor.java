@@ -7,7 +7,8 @@ import org.apiguardian.api.API;
 
 /**
  * Adds headers to the events that the application or a handler publishes, for example the current tenant. It runs on
- * the publishing thread, inside the publisher's transaction. It is not called for recurring events or for the events of
+ * the publishing thread, inside the publisher's transaction. At the start of a saga, it receives the saga's
+ * data, and its headers go to all events and calls of that instance. It is not called for recurring events or for the events of
  * a {@link Decider}. Implementations must be thread-safe.
  */
 @FunctionalInterface

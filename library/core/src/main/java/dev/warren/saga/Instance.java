@@ -1,7 +1,9 @@
 package dev.warren.saga;
 
+import dev.warren.internal.saga.Execution;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Instance<T> {
 
     final Instant now;
+    final Execution<T> execution;
     SagaStatus status;
     boolean ended;
 
@@ -22,22 +25,23 @@ final class Instance<T> {
 
     private final String key;
     private final SagaState<T> before;
-    private final boolean defersCalls;
     private final Map<String, StepState> steps;
     private final List<PublishedEvent> events = new ArrayList<>();
     private final List<SagaCall> calls = new ArrayList<>();
     private @Nullable T data;
 
-    Instance(String key, @Nullable SagaState<T> state, Instant now, boolean defersCalls) {
+    Instance(String key, @Nullable SagaState<T> state, Instant now, Execution<T> execution) {
         this.key = key;
         this.now = now;
-        this.defersCalls = defersCalls;
+        this.execution = execution;
         before = state != null ? state : new SagaState<>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
-        status = before.status();
+        // Until the decision ends, a parked step does not keep the others from running.
+        status = before.status() == SagaStatus.PARKED && before.reason() == null ? SagaStatus.RUNNING : before.status();
         data = before.data();
         reason = before.reason();
         ended = before.ended();
         steps = new HashMap<>(before.steps());
+        steps.remove(SagaState.END);
     }
 
     T data() {
@@ -45,7 +49,37 @@ final class Instance<T> {
     }
 
     void data(T next) {
-        data = Objects.requireNonNull(next, "A function that updates the saga's data returned null");
+        execution.changed(Objects.requireNonNull(next, "A function that updates the saga's data returned null"));
+        data = next;
+    }
+
+    /** Runs a function of the definition. Returns null, or the problem for which the instance is to be parked. */
+    @Nullable
+    String attempt(Runnable function) {
+        try {
+            function.run();
+            return null;
+        } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
+            String problem = execution.problem(e);
+            if (problem == null) {
+                throw e;
+            }
+            data = data == null ? null : execution.restore(data);
+            return problem;
+        }
+    }
+
+    boolean wasParkedAtEnd() {
+        return before.steps().containsKey(SagaState.END);
+    }
+
+    void parkAtEnd(String problem) {
+        status = SagaStatus.PARKED;
+        // The first stack trace stays, so that a later input that changes nothing is still ignored.
+        var parked = StepState.PENDING.withProblem(problem).in(StepState.Status.PARKED);
+        steps.put(
+                SagaState.END,
+                Objects.equals(reason, before.reason()) ? before.steps().getOrDefault(SagaState.END, parked) : parked);
     }
 
     StepState get(Step<T> step) {
@@ -71,15 +105,19 @@ final class Instance<T> {
 
     /** Makes one attempt of a step's action or compensation, and starts its timer. */
     void send(Step<T> step, Step.@Nullable Action<T> action) {
-        if (defersCalls && action instanceof Step.Call<T>) {
-            set(step, get(step).attemptAt(now));
+        if (action instanceof Step.Call<T> call && !execution.mayCall(call.effect())) {
+            set(step, get(step).status());
             return;
         }
-        Instant timeout = step.timeout() == null ? now : now.plus(step.timeout());
+        Instant timeout = now.plus(Objects.requireNonNullElse(step.timeout(), Duration.ZERO))
+                .plus(action instanceof Step.Call<T> ? execution.callMargin() : Duration.ZERO);
         StepState sent = get(step).sentUntil(timeout);
         switch (action) {
             case null -> {}
-            case Step.Publish<T> it -> publish(it.event().apply(data()));
+            case Step.Publish<T> it -> {
+                publish(it.event().apply(data()));
+                execution.commanded(events.getLast().sequence(), step.name(), sent.round());
+            }
             case Step.Call<T> it -> {
                 Object request = Objects.requireNonNull(
                         it.request().apply(data()), "The function that creates a request returned null");

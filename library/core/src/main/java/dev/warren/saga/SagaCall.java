@@ -37,4 +37,9 @@ public record SagaCall(
                 ? new SagaInput.CompensationFailed(key, step, round, attempt, reason, refused)
                 : new SagaInput.CallFailed(key, step, attempt, reason, refused);
     }
+
+    /** Returns the input which reports a failure that must not be retried, although the call may have taken effect. */
+    public SagaInput abandoned(String reason) {
+        return isCompensation() ? failed(reason, true) : new SagaInput.CallAbandoned(key, step, attempt, reason);
+    }
 }

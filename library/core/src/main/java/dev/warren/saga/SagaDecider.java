@@ -2,6 +2,7 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.saga.Execution;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaInput.CallFailed;
@@ -27,6 +28,13 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link SagaDefinition}: maps each input to the {@link Transition} that it causes. */
 @API(status = INTERNAL)
 public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaInput, SagaCall> {
+
+    /** The reason of a call's failure that stands for its timeout. */
+    public static final String TIMED_OUT = "timed out";
+
+    private interface Change<T> {
+        void apply(Transition<T> transition) throws Transition.RejectedException;
+    }
 
     private final SagaModel<T> model;
     private final List<Step<T>> steps;
@@ -67,36 +75,76 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
 
     @Override
     public Decision<SagaState<T>, SagaCall> decide(@Nullable SagaState<T> state, SagaInput input, Instant now) {
-        return decide(state, input, now, false);
+        return decide(state, input, now, new Execution<>() {});
     }
 
-    /**
-     * @param defersCalls whether calls are scheduled for {@code now} instead of being requested, because Warren does
-     *     not learn when the caller's transaction commits
-     */
+    /** @param defersCalls whether each call is left waiting for a free place instead of being requested */
     public Decision<SagaState<T>, SagaCall> decide(
             @Nullable SagaState<T> state, SagaInput input, Instant now, boolean defersCalls) {
-        var instance = new Instance<>(input.key(), state, now, defersCalls);
-        var transition = new Transition<>(model, steps, instance);
-        try {
+        return decide(state, input, now, new Execution<>() {
+            @Override
+            public boolean mayCall(String effect) {
+                return !defersCalls;
+            }
+        });
+    }
+
+    public Decision<SagaState<T>, SagaCall> decide(
+            @Nullable SagaState<T> state, SagaInput input, Instant now, Execution<T> execution) {
+        return change(new Instance<>(input.key(), state, now, execution), transition -> {
             switch (input) {
                 case Start it -> transition.start(model.type().cast(it.data()));
                 case Received it -> receive(transition, it.event());
                 case TimedOut it -> transition.timerExpired(step(it.step()));
                 case CallSucceeded it -> transition.succeeded(step(it.step()), it.result());
-                case CallFailed it -> transition.callFailed(step(it.step()), it);
+                case CallFailed it -> transition.callFailed(step(it.step()), it, true);
+                case SagaInput.CallAbandoned it ->
+                    transition.callFailed(
+                            step(it.step()),
+                            new CallFailed(it.key(), it.step(), it.attempt(), it.reason(), false),
+                            false);
                 case CompensationSucceeded it -> transition.compensated(step(it.step()), it.round());
                 case CompensationFailed it -> transition.compensationFailed(step(it.step()), it);
                 case Cancel it -> transition.cancel(it.reason());
+                case Retry it when it.step().equals(SagaState.END) -> transition.leaveEnd(false);
                 case Retry it -> transition.retry(step(it.step()));
+                case MarkCompensated it when it.step().equals(SagaState.END) -> transition.leaveEnd(true);
                 case MarkCompensated it -> transition.markCompensated(step(it.step()));
-                case Resume it -> {}
+                case Resume it -> transition.sendQueuedCalls();
             }
+        });
+    }
+
+    /** @param timeout of a call that has started late; null if it has not started, and has to wait for a free place */
+    public Decision<SagaState<T>, SagaCall> reschedule(
+            @Nullable SagaState<T> state,
+            SagaCall call,
+            @Nullable Instant timeout,
+            Instant now,
+            Execution<T> execution) {
+        return change(
+                new Instance<>(call.key(), state, now, execution),
+                transition -> transition.reschedule(step(call.step()), call, timeout));
+    }
+
+    private Decision<SagaState<T>, SagaCall> change(Instance<T> instance, Change<T> change) {
+        var transition = new Transition<>(model, steps, instance);
+        try {
+            change.apply(transition);
         } catch (Transition.RejectedException e) {
             return Decision.reject("Saga %s %s".formatted(model.name(), e.getMessage()));
         }
         transition.advance();
         return instance.decision();
+    }
+
+    public Step<T> stepNamed(String name) {
+        return Objects.requireNonNull(stepsByName.get(name), name);
+    }
+
+    /** Returns the step that consumes an event, or null. */
+    public @Nullable Step<T> stepOf(Object event) {
+        return stepsByReply.get(event.getClass());
     }
 
     private void receive(Transition<T> transition, Object event) throws Transition.RejectedException {
@@ -107,7 +155,18 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         }
         Function<Object, String> failure = step.failures().get(event.getClass());
         if (failure != null) {
-            transition.refused(step, String.valueOf(failure.apply(event)));
+            var reason = new StringBuilder();
+            String problem = transition.saga().attempt(() -> reason.append(failure.apply(event)));
+            // The refusal is certain, so the saga fails even without its reason.
+            transition.refused(
+                    step,
+                    problem == null
+                            ? reason.toString()
+                            : "%s failed: %s; the function of failsOn(…) threw %s"
+                                    .formatted(
+                                            step.name(),
+                                            event.getClass().getSimpleName(),
+                                            problem.lines().findFirst().orElse("")));
         } else if (event.getClass().equals(step.completedBy())) {
             transition.succeeded(step, event);
         } else {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If a step fails or times out, the steps that may have taken effect are compensated in reverse order. A reply that
  * arrives before its step is kept, and a success that arrives after the compensation is compensated again.
  *
- * @param <T> the saga's data, usually a record; it must be immutable and is stored as JSON
+ * @param <T> the saga's data, usually a record; it should be immutable, and is stored as JSON of up to 1 MiB
  */
 @API(status = STABLE)
 public final class SagaDefinition<T> {

@@ -26,6 +26,9 @@ public sealed interface SagaInput {
     /** @param refused whether the call certainly had no effect; otherwise its outcome is unknown */
     record CallFailed(String key, String step, int attempt, String reason, boolean refused) implements SagaInput {}
 
+    /** A call has failed in a way that must not be retried. Its outcome is unknown, so it is compensated. */
+    record CallAbandoned(String key, String step, int attempt, String reason) implements SagaInput {}
+
     /** @param round see {@link StepState#round()} */
     record CompensationSucceeded(String key, String step, int round) implements SagaInput {}
 
@@ -41,6 +44,9 @@ public sealed interface SagaInput {
     /** An operator has undone a step by other means. */
     record MarkCompensated(String key, String step) implements SagaInput {}
 
-    /** Continues an instance whose waiting step was {@linkplain SagaDefinition#removedStep removed}. */
+    /**
+     * Continues an instance whose waiting step was {@linkplain SagaDefinition#removedStep removed}, or whose call has
+     * waited for a free place.
+     */
     record Resume(String key) implements SagaInput {}
 }

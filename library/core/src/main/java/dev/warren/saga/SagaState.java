@@ -30,6 +30,9 @@ public record SagaState<T>(
         boolean ended,
         long sequence) {
 
+    /** The step in which an instance is parked if the function of its final event throws. */
+    public static final String END = "(end)";
+
     public SagaState {
         steps = Map.copyOf(steps);
     }

@@ -12,7 +12,7 @@ public enum SagaStatus {
     RUNNING,
     /** A step failed or the instance was cancelled, and compensations are in progress. */
     COMPENSATING,
-    /** A compensation keeps failing, and an operator has to retry it or mark it as done. */
+    /** A function of the definition has thrown or a compensation keeps failing, and an operator has to act. */
     PARKED,
     COMPLETED,
     /** Every step that may have taken effect was compensated. A late success returns it to {@link #COMPENSATING}. */

@@ -104,7 +104,8 @@ public final class StepBuilder<T> {
 
     /**
      * Sets how long each attempt of the step, and of its compensation, may take. It is required if either of them waits
-     * for a reply or calls an effect. Time in which the service cannot publish does not count.
+     * for a reply or calls an effect. Time in which the service cannot publish does not count, nor does a call's wait
+     * for a free place. A call is interrupted at its timeout.
      *
      * @param timeout from 1 ms to 3650 days
      */
@@ -116,8 +117,8 @@ public final class StepBuilder<T> {
 
     /**
      * Sets how often the step is repeated after a timeout or an exception. By default, an event is published once, and
-     * a call is retried twice, after 1 second each. An exception that is {@linkplain Retries#except excluded} counts as a
-     * refusal, so the call is not compensated.
+     * a call is retried twice, after 1 second each. An exception that is {@linkplain Retries#except excluded} is not
+     * retried, but the call is still compensated.
      */
     public StepBuilder<T> retries(Retries retries) {
         this.retries = retries;

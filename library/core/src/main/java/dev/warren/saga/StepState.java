@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param round how often its compensation was begun; a late success begins another round
  * @param compensations how often its compensation was sent in this round
  * @param sent whether an attempt is waiting for its answer; if not, {@code due} is the time of the next attempt
- * @param due when the current attempt times out or the next one begins; null if the step is not waiting
- * @param reply the event that arrived before the step began and will complete it
- * @param problem the reason of an early refusal, or the last failure of the compensation
+ * @param due when the current attempt times out or the next one begins; null if the step is not waiting, or if
+ *     its call waits for a free place
+ * @param reply the event or result that will complete the step; it arrived early, or its function has thrown
+ * @param problem the reason of an early refusal, the last failure of the compensation, or the stack trace of a function
  */
 @API(status = STABLE)
 public record StepState(
@@ -44,7 +45,7 @@ public record StepState(
         /** The step may have taken effect, and waits for the compensation of later steps. */
         TO_COMPENSATE,
         COMPENSATING,
-        /** The compensation has no retries left. */
+        /** A function of the step has thrown, or its compensation has no retries left. */
         PARKED,
         COMPENSATED,
         /** The saga failed, and the step has no compensation. */
@@ -59,6 +60,27 @@ public record StepState(
     /** Returns this state with another status and no timer. */
     StepState in(Status next) {
         return new StepState(next, attempts, succeeded, round, compensations, false, null, reply, problem);
+    }
+
+    /** Returns whether the step's next attempt is a call that waits for a free place. */
+    public boolean isQueued() {
+        return !sent && due == null && (status == Status.RUNNING || status == Status.COMPENSATING);
+    }
+
+    /** Returns whether the step itself is parked, and not its compensation. */
+    public boolean isParkedBeforeCompensation() {
+        return status == Status.PARKED && round == 0;
+    }
+
+    /** Takes back an attempt whose call did not start. */
+    StepState unsent() {
+        return status == Status.RUNNING
+                ? new StepState(status, attempts - 1, succeeded, round, compensations, false, null, reply, problem)
+                : new StepState(status, attempts, succeeded, round, compensations - 1, false, null, reply, problem);
+    }
+
+    StepState withDue(Instant time) {
+        return new StepState(status, attempts, succeeded, round, compensations, sent, time, reply, problem);
     }
 
     StepState attemptAt(Instant time) {

@@ -12,6 +12,7 @@ import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,23 +55,40 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
         }
         if (hasFailed()) {
             apply(step, result, TO_COMPENSATE);
-        } else if (state.status() == RUNNING) {
+        } else if (awaitsAnswer(state)) {
             apply(step, result, COMPLETED);
         } else if (state.reply() == null && !step.isCall()) {
-            saga.set(step, state.withReply(result));
+            saga.set(step, state.withReply(result).withProblem(state.status() == PARKED ? state.problem() : null));
         }
     }
 
+    private static boolean awaitsAnswer(StepState state) {
+        return state.status() == RUNNING || (state.isParkedBeforeCompensation() && state.attempts() > 0);
+    }
+
     private void apply(Step<T> step, Object result, StepState.Status next) {
-        if (step.success() != null) {
-            saga.data(step.success().update().apply(saga.data(), result));
+        var success = step.success();
+        String problem = success == null
+                ? null
+                : saga.attempt(() -> saga.data(success.update().apply(saga.data(), result)));
+        if (problem == null || next == TO_COMPENSATE) {
+            // A compensation must work without the reply's data anyway.
+            saga.set(step, saga.get(step).withSuccess().in(next));
+        } else {
+            if (saga.execution.canStore(result)) {
+                saga.set(step, saga.get(step).withReply(result));
+            }
+            park(step, problem);
         }
-        saga.set(step, saga.get(step).withSuccess().in(next));
+    }
+
+    private void park(Step<T> step, String problem) {
+        saga.set(step, saga.get(step).withProblem(problem).in(PARKED));
     }
 
     void refused(Step<T> step, String reason) {
         StepState state = saga.get(step);
-        if (state.status() == RUNNING) {
+        if (awaitsAnswer(state)) {
             // The refusal may answer only one of several attempts.
             saga.set(step, state.attempts() > 1 ? TO_COMPENSATE : FAILED);
             fail(reason);
@@ -79,12 +97,17 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
         }
     }
 
-    void callFailed(Step<T> step, SagaInput.CallFailed call) {
+    /** @param mayRetry false if the failure is of a kind that the step does not retry */
+    void callFailed(Step<T> step, SagaInput.CallFailed call, boolean mayRetry) {
         StepState state = saga.get(step);
         if (state.status() == RUNNING && call.attempt() == state.attempts()) {
-            String reason = "%s failed: %s".formatted(step.name(), call.reason());
+            String reason =
+                    step.name() + (call.reason().equals(SagaDecider.TIMED_OUT) ? " " : " failed: ") + call.reason();
             if (call.refused()) {
                 refused(step, reason);
+            } else if (!mayRetry) {
+                saga.set(step, TO_COMPENSATE);
+                fail(reason);
             } else if (state.sent()) {
                 retryOrFail(step, reason);
             }
@@ -92,6 +115,23 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
             // The call outlasted its timeout, and may have taken effect after the compensation.
             saga.set(step, TO_COMPENSATE);
         }
+    }
+
+    /** @param timeout of a call that has started late; null if it has not started, and so is no attempt */
+    void reschedule(Step<T> step, SagaCall call, @Nullable Instant timeout) {
+        StepState state = saga.get(step);
+        int attempt = state.status() == RUNNING ? state.attempts() : state.compensations();
+        if (!state.sent() || call.round() != state.round() || call.attempt() != attempt) {
+            return;
+        }
+        saga.set(step, timeout == null ? state.unsent() : state.withDue(timeout));
+        if (timeout == null && state.status() == RUNNING && hasFailed()) {
+            saga.set(step, attempt == 1 ? SKIPPED : TO_COMPENSATE);
+        }
+    }
+
+    void sendQueuedCalls() {
+        steps.stream().filter(step -> saga.get(step).isQueued()).forEach(this::sendAgain);
     }
 
     void timerExpired(Step<T> step) {
@@ -128,7 +168,8 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
         for (Step<T> step : steps) {
             StepState state = saga.get(step);
             // A call in progress is awaited, so that its compensation does not overtake it.
-            boolean isAbandoned = state.status() == RUNNING && !(step.isCall() && state.sent());
+            boolean isAbandoned = state.isParkedBeforeCompensation()
+                    || (state.status() == RUNNING && !(step.isCall() && state.sent()));
             if (state.reply() != null) {
                 apply(step, state.reply(), TO_COMPENSATE);
             } else if (isAbandoned && state.attempts() == 0) {
@@ -155,7 +196,7 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
     }
 
     private static boolean isBeingCompensated(StepState state) {
-        return state.status() == COMPENSATING || state.status() == PARKED;
+        return state.status() == COMPENSATING || (state.status() == PARKED && state.round() > 0);
     }
 
     void compensationFailed(Step<T> step, SagaInput.CompensationFailed call) {
@@ -178,11 +219,35 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
 
     void retry(Step<T> step) throws RejectedException {
         StepState.Status status = saga.get(step).status();
+        if (saga.get(step).isParkedBeforeCompensation()) {
+            unpark(step);
+            return;
+        }
         if (!status.isWaiting() || (status == RUNNING && (hasFailed() || step.action() == null))) {
             throw new RejectedException("has nothing to send again for step %s, which is %s"
                     .formatted(step.name(), status == RUNNING ? "only waiting" : status));
         }
         sendAgain(step);
+    }
+
+    private void unpark(Step<T> step) {
+        StepState state = saga.get(step).withProblem(null);
+        saga.set(step, state.in(state.attempts() == 0 ? PENDING : RUNNING));
+        if (state.attempts() == 0) {
+            begin(List.of(step));
+        } else if (state.reply() != null) {
+            apply(step, state.reply(), COMPLETED);
+        } else {
+            send(step);
+        }
+    }
+
+    /** @param skipsEvent whether a failed instance ends without its final event; otherwise that is tried again */
+    void leaveEnd(boolean skipsEvent) throws RejectedException {
+        if (!saga.wasParkedAtEnd() || (skipsEvent && !hasFailed())) {
+            throw new RejectedException("is not parked at the event of " + (skipsEvent ? "onFailure(…)" : "its end"));
+        }
+        saga.ended |= skipsEvent;
     }
 
     private void sendAgain(Step<T> step) {
@@ -203,7 +268,7 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
 
     /** Begins steps or compensations until the saga has to wait, or ends. */
     void advance() {
-        while (saga.status == SagaStatus.RUNNING && !saga.hasStep(RUNNING)) {
+        while (saga.status == SagaStatus.RUNNING && !isWaiting()) {
             model.stages().stream()
                     .map(stage -> stage.stream()
                             .filter(step -> saga.get(step).status() == PENDING)
@@ -214,16 +279,23 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
         }
         if (hasFailed()) {
             compensate();
+        } else if (saga.status == SagaStatus.RUNNING && saga.hasStep(PARKED)) {
+            saga.status = SagaStatus.PARKED;
         }
     }
 
     private void begin(List<Step<T>> stage) {
         var wanted = new ArrayList<Step<T>>();
         for (Step<T> step : stage) {
-            if (step.condition() == null || step.condition().test(saga.data())) {
-                wanted.add(step);
-            } else {
-                saga.set(step, SKIPPED);
+            String problem = saga.attempt(() -> {
+                if (step.condition() == null || step.condition().test(saga.data())) {
+                    wanted.add(step);
+                } else {
+                    saga.set(step, SKIPPED);
+                }
+            });
+            if (problem != null) {
+                park(step, problem);
             }
         }
         for (Step<T> step : wanted) {
@@ -246,8 +318,10 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
     }
 
     private void send(Step<T> step) {
-        saga.send(step, step.action());
-        if (!step.waits()) {
+        String problem = saga.attempt(() -> saga.send(step, step.action()));
+        if (problem != null) {
+            park(step, problem);
+        } else if (!step.waits()) {
             saga.set(step, saga.get(step).withSuccess().in(COMPLETED));
         }
     }
@@ -277,11 +351,15 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
             return;
         }
         saga.set(step, COMPENSATING);
+        String problem;
         try {
-            saga.send(step, compensation.action());
+            problem = saga.attempt(() -> saga.send(step, compensation.action()));
         } catch (RuntimeException e) {
+            problem = e.toString();
+        }
+        if (problem != null) {
             // The function is pure, so it would throw at every retry.
-            retryOrPark(step, "the function that creates the compensation threw " + e, true);
+            retryOrPark(step, "the function that creates the compensation threw " + problem, true);
             return;
         }
         if (!compensation.waits()) {
@@ -290,10 +368,15 @@ record Transition<T>(SagaModel<T> model, List<Step<T>> steps, Instance<T> saga) 
     }
 
     private void end(SagaStatus status, SagaModel.@Nullable Ending<T> ending) {
-        saga.status = status;
-        if (ending != null && !saga.ended) {
-            saga.publish(ending.event().apply(saga.data(), Objects.requireNonNullElse(saga.reason, "")));
+        String reason = Objects.requireNonNullElse(saga.reason, "");
+        String problem = ending == null || saga.ended
+                ? null
+                : saga.attempt(() -> saga.publish(ending.event().apply(saga.data(), reason)));
+        if (problem == null) {
+            saga.status = status;
+            saga.ended = true;
+        } else {
+            saga.parkAtEnd(problem);
         }
-        saga.ended = true;
     }
 }

@@ -16,7 +16,7 @@ export function sagaDiagram({name, stages, waiting}) {
   const compensated = stages.flat().filter((step) => step.compensation).reverse();
   return h("div", {class: "diagram"},
     lane("Steps", stages.map((stage) => stage.map((step) =>
-      node(step.name, step.action ?? "wait for an event", count(step, "RUNNING"), "info"))), badge("Completed", "good")),
+      node(step.name, step.action ?? "wait for an event", count(step, "RUNNING"), "info", step.compensation ? 0 : count(step, "PARKED")))), badge("Completed", "good")),
     lane("After a failure", compensated.map((step) =>
       node(`undo ${step.name}`, step.compensation, count(step, "COMPENSATING"), "warn", count(step, "PARKED"))), badge("Compensated")));
 }

@@ -27,7 +27,7 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
   });
   const retry = (step) => ask({
     title: `Retry ${step}?`,
-    text: "The step, or its compensation, is sent again now.",
+    text: "The step, its compensation or the function that threw runs again now.",
     confirm: "Retry",
     perform: () => source.retry(saga, key, step),
   });
@@ -45,7 +45,7 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
     {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},
     mayChange && {title: "Actions", kind: "buttons", cell: (it) => ACTIVE.has(it.status) && [
       button("Retry", () => retry(it.name)),
-      it.status !== "RUNNING" && button("Mark compensated", () => markCompensated(it.name)),
+      it.status !== "RUNNING" && instance.reason && button("Mark compensated", () => markCompensated(it.name)),
     ]},
   ], instance.steps, (it) => it.name);
 
@@ -56,12 +56,13 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
       heading(`${saga} ${key}`, {
         back: {label: "Sagas", href: href({})},
         status: sagaBadge(instance.status),
-        actions: mayChange && instance.status === "RUNNING" && instance.steps.length > 0 && button("Cancel instance", cancel, "danger"),
+        actions: mayChange && ACTIVE.has(instance.status) && !instance.reason && instance.steps.length > 0 && button("Cancel instance", cancel, "danger"),
       }),
       instance.reason && notice("warn", instance.reason),
       h("div", {class: "columns"},
         h("div", {class: "stack"},
           instance.steps.length > 0 && card("Steps", steps(instance)),
+          instance.steps.filter((it) => it.problem?.includes("\n")).map((it) => card(`Stack trace of ${it.name}`, code("Stack trace", it.problem))),
           card("History", timeline(history(instance)))),
         h("div", {class: "stack"},
           ACTIVE.has(instance.status) && forecastCard(instance.forecast),

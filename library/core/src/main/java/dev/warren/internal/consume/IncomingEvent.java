@@ -2,13 +2,18 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.retry.FailedMessages;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decoded delivery on its way to one route.
@@ -32,6 +37,21 @@ public record IncomingEvent(
     /** Its channel is closed, so the broker delivers the message again. */
     public boolean isStale() {
         return !delivery.channel().isOpen();
+    }
+
+    public @Nullable String causationId() {
+        return Headers.text(delivery.properties(), "cloudEvents:causationid");
+    }
+
+    public MessageMetadata metadata() {
+        var properties = delivery.properties();
+        return new MessageMetadata(
+                event.id(),
+                event.type(),
+                event.at(),
+                FailedMessages.attempts(Headers.of(properties)) + 1,
+                causationId(),
+                ApplicationHeaders.of(properties));
     }
 
     public boolean isReplay() {

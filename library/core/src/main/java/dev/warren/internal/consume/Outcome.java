@@ -29,6 +29,9 @@ public sealed interface Outcome {
     /** The route is paused, so the event comes again without counting as an attempt. */
     record Paused() implements Outcome {}
 
+    /** Another process must handle the event, so it comes again without counting as an attempt. */
+    record Postponed(String reason) implements Outcome {}
+
     /**
      * An attempt has failed.
      *

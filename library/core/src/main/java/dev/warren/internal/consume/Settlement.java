@@ -9,6 +9,7 @@ import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ final class Settlement {
             when route.queue().equals(context.service().queue()) ->
                 postpone(source, Failure.postponed("its handler is paused"));
             case Outcome.Paused paused -> acknowledgements.requeue(event.delivery());
+            case Outcome.Postponed it -> postpone(source, Failure.postponed(it.reason()));
             case Outcome.Failed failed ->
                 submit(event.delivery(), () -> {
                     if (failed.mayHaveCommitted() && copies.isInInbox(event)) {
@@ -166,7 +168,11 @@ final class Settlement {
     }
 
     private static String describe(Delivery delivery) {
-        return delivery.properties().getType() + " " + delivery.properties().getMessageId();
+        var properties = delivery.properties();
+        return Objects.requireNonNullElseGet(
+                        properties.getType(),
+                        () -> "with the routing key " + delivery.envelope().getRoutingKey())
+                + " " + Objects.requireNonNullElse(properties.getMessageId(), "and no id");
     }
 
     private void submit(Delivery delivery, Job job) {

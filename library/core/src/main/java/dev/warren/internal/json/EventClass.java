@@ -73,7 +73,8 @@ public final class EventClass {
                 .filter(EventClass::isOfTheApplication);
     }
 
-    static Stream<Field> fields(Class<?> type) {
+    /** Returns the fields of a class that JSON would usually hold. */
+    public static Stream<Field> fields(Class<?> type) {
         return hierarchy(type)
                 .filter(it -> !it.isEnum())
                 .flatMap(it -> Stream.of(it.getDeclaredFields()))

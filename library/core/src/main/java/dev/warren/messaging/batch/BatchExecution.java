@@ -1,6 +1,7 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
@@ -94,10 +95,12 @@ final class BatchExecution<I, S> {
                     outcomes.meters.collisions.increment();
                 }
                 if (kind == Failures.REJECTED || ++tries == TRIES) {
-                    log.warn(
-                            "A batch of {} inputs failed, so each input is retried separately: {}",
-                            batch.size(),
-                            Failures.reason(e));
+                    if (!(e instanceof BatchTooLargeException)) {
+                        log.warn(
+                                "A batch of {} inputs failed, so each input is retried separately: {}",
+                                batch.size(),
+                                Failures.reason(e));
+                    }
                     finishOneByOne(batch);
                     finishDeadlines(due ? room(batch) : 0);
                     return;

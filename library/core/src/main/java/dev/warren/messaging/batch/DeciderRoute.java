@@ -4,6 +4,8 @@ import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.SagaEvent;
+import dev.warren.internal.decider.InterceptedInputs;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Recipient;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Passes events to the service's decider: all of them, or those of one saga. */
 record DeciderRoute<I, S>(
@@ -30,15 +33,23 @@ record DeciderRoute<I, S>(
         if (recipient.name() != null && event.isReplay()) {
             // A saga would repeat its steps for the past. No inbox entry is made, so the live copy is still handled.
             event.settle(Outcome.Done.REPLAY_IGNORED);
+        } else if (recipient.name() != null
+                && transaction.service().decider() instanceof InterceptedInputs it
+                && it.isIntercepted(recipient.name(), event.event().event())) {
+            Thread.startVirtualThread(
+                    () -> convert(event, event.metadata(), event::settle).ifPresent(intake::add));
         } else {
-            convert(event, event::settle).ifPresent(intake::add);
+            convert(event, null, event::settle).ifPresent(intake::add);
         }
     }
 
-    private Optional<Arrival<I, S>> convert(IncomingEvent incoming, Consumer<Outcome.Failed> failed) {
+    private Optional<Arrival<I, S>> convert(
+            IncomingEvent incoming, @Nullable MessageMetadata intercepted, Consumer<Outcome.Failed> failed) {
         Heard heard = incoming.event();
         try {
-            Object event = recipient.name() == null ? heard.event() : new SagaEvent(recipient.name(), heard.event());
+            Object event = recipient.name() == null
+                    ? heard.event()
+                    : new SagaEvent(recipient.name(), heard.event(), incoming.causationId(), intercepted);
             I input = transaction.service().decider().toInput(event, heard.sequence());
             return Optional.of(
                     new Arrival.Event<>(incoming, Objects.requireNonNull(input, "Decider.toInput returned null")));
@@ -57,7 +68,7 @@ record DeciderRoute<I, S>(
     @Override
     public Optional<String> dryRun(IncomingEvent event, Connection connection) throws SQLException {
         var outcomes = new ArrayList<Outcome>();
-        var arrival = convert(event, outcomes::add);
+        var arrival = convert(event, null, outcomes::add);
         if (arrival.isPresent()) {
             transaction
                     .store(
@@ -67,6 +78,9 @@ record DeciderRoute<I, S>(
                             transaction.machine().now())
                     .settlements
                     .forEach(it -> outcomes.add(it.getValue()));
+        }
+        if (outcomes.getFirst() instanceof Outcome.Postponed postponed) {
+            return Optional.of(postponed.reason());
         }
         return outcomes.getFirst() instanceof Outcome.Failed failed ? Optional.of(failed.reason()) : Optional.empty();
     }

@@ -2,6 +2,8 @@ package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
+import dev.warren.internal.decider.Envelopes;
+import dev.warren.internal.decider.PostponedException;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision.Contradiction;
@@ -145,7 +147,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         SpanContext trace = arrival.trace();
         // First of all: what cannot be said must not have changed anything.
         var events = decided.published();
-        var written = events.stream().map(said -> write(key, said, arrival)).toList();
+        var written = events.stream()
+                .map(said -> write(key, decided.state(), said, arrival))
+                .toList();
         received(key, arrival);
         for (int i = 0; i < written.size(); i++) {
             PublishedEvent said = events.get(i);
@@ -163,9 +167,10 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         settle(arrival, Outcome.Done.HANDLED);
     }
 
-    private Message write(K key, PublishedEvent said, Arrival<I, S> arrival) {
+    private Message write(K key, S state, PublishedEvent said, Arrival<I, S> arrival) {
         String scope = key instanceof EventScope it ? it.scope() : "";
-        var written = messages.writeInScope(scope, said, causation(arrival), arrival.trace());
+        var plain = messages.writeInScope(scope, said, causation(arrival), arrival.trace());
+        var written = state instanceof Envelopes it ? it.address(said.sequence(), plain) : plain;
         var message = arrival.replay().map(written::replayed).orElse(written);
         MessageSize.check(message.properties(), message.body());
         return message;
@@ -188,7 +193,11 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     private void failed(Arrival<I, S> arrival, RuntimeException failure) {
         outcomes.add(new Result<>(arrival, null, failure, List.of()));
         if (arrival instanceof Arrival.Event<I, S>) {
-            settle(arrival, Outcome.Failed.thrown(failure, decider.retries(arrival.input())));
+            settle(
+                    arrival,
+                    failure instanceof PostponedException
+                            ? new Outcome.Postponed(String.valueOf(failure.getMessage()))
+                            : Outcome.Failed.thrown(failure, decider.retries(arrival.input())));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.internal.consume.MessageMeters;
+import dev.warren.internal.decider.PostponedException;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
@@ -62,6 +63,9 @@ final class Outcomes<I, S> {
         if (outcome.failure() == null
                 ? !log.isInfoEnabled()
                 : arrival.delivered().isPresent()) {
+            return;
+        }
+        if (outcome.failure() instanceof PostponedException && arrival instanceof Arrival.Due) {
             return;
         }
         try {

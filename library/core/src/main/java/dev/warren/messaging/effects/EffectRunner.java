@@ -2,6 +2,7 @@ package dev.warren.messaging.effects;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.decider.QueuedEffects;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessagingConfiguration;
@@ -81,7 +82,7 @@ public final class EffectRunner<I, F> {
         this.places = new Semaphore(configuration.effectConcurrency());
         this.backlog = configuration.effectBacklog();
         timer(FAILED);
-        Gauge.builder("warren.effects.pending", this, EffectRunner::pending)
+        Gauge.builder("warren.effects.pending", this, it -> it.pending() + it.pendingInOwnQueues())
                 .description("Effects (calls to an external dependency) that are running or queued")
                 .register(meters);
         Gauge.builder("warren.dependency.available", dependency, it -> it.isUp() ? 1 : 0)
@@ -96,6 +97,10 @@ public final class EffectRunner<I, F> {
 
     public int pending() {
         return underWay.size();
+    }
+
+    private int pendingInOwnQueues() {
+        return effects instanceof QueuedEffects<I, F> own ? own.pending() : 0;
     }
 
     /**
@@ -119,6 +124,14 @@ public final class EffectRunner<I, F> {
 
     /** Starts an effect as soon as there is a place for it and its dependency is up; never blocks. */
     public void start(Asked<F> asked) {
+        if (effects instanceof QueuedEffects<I, F> own
+                && own.enqueue(
+                        asked.effect(),
+                        threads,
+                        () -> perform(asked.effect(), asked.trace()),
+                        input -> results.accept(input, asked.trace()))) {
+            return;
+        }
         if (pending() < backlog && underWay.add(asked.effect())) {
             waiting.add(asked);
             startWaiting();
@@ -216,6 +229,9 @@ public final class EffectRunner<I, F> {
      * the next start.
      */
     public void close(Duration limit) throws InterruptedException {
+        if (effects instanceof QueuedEffects<I, F> own) {
+            own.stop();
+        }
         threads.shutdown();
         if (!threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS)) {
             threads.shutdownNow();

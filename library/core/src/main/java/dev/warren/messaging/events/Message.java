@@ -34,6 +34,14 @@ public record Message(UUID id, String exchange, String routingKey, BasicProperti
                 id, exchange, routingKey, properties.builder().headers(headers).build(), body);
     }
 
+    /** Returns the same outbox row with another message id, under which consumers detect duplicates. */
+    public Message withMessageId(UUID messageId) {
+        var headers = new HashMap<>(Headers.of(properties));
+        headers.replace(ReceivedEvents.PREFIX + "id", messageId.toString());
+        var changed = properties.builder().messageId(messageId.toString()).headers(headers);
+        return new Message(id, exchange, routingKey, changed.build(), body);
+    }
+
     /** The same as sent by a step of a trace. */
     public Message sentBy(SpanContext step) {
         var traced = Headers.with(properties, Traces.HEADER, Traces.header(step));

@@ -3,11 +3,8 @@ package dev.warren.messaging.handlers;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
-import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Suspects;
-import dev.warren.messaging.retry.FailedMessages;
 import io.opentelemetry.api.trace.Span;
 import java.util.UUID;
 
@@ -40,14 +37,7 @@ record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition h
     }
 
     MessageMetadata metadata() {
-        var properties = delivery().properties();
-        return new MessageMetadata(
-                event().id(),
-                event().type(),
-                event().at(),
-                FailedMessages.attempts(Headers.of(properties)) + 1,
-                Headers.text(properties, "cloudEvents:causationid"),
-                ApplicationHeaders.of(properties));
+        return incoming.metadata();
     }
 
     /** Whether it may share a transaction with others of its handler. */

@@ -16,6 +16,6 @@ public sealed interface Command {
     /** The stored deadline of an instance has expired. */
     record SagaDeadline(SagaKey key) implements Command {}
 
-    /** A call waited for its turn beyond its timeout, so it was not made. */
+    /** A program has declined to perform an effect, because it was too late for it. */
     record SagaCallSkipped(SagaKey key) implements Command {}
 }

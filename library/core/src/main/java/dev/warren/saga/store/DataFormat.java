@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a saga's data as JSON, and reads the JSON of this and earlier releases. */
 record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consumer<ObjectNode>> migrations) {
@@ -27,13 +29,35 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
 
     private static final String ADVICE = "Convert it with migrateData(…)";
 
+    private static final int LARGEST_BYTES = 1024 * 1024;
+
+    /** @param storedLength of the data so far; an instance that was larger before there was a limit may stay so */
+    static void requireSize(String saga, String json, int storedLength) {
+        if (json.length() > LARGEST_BYTES / 3 && storedLength <= LARGEST_BYTES) {
+            int bytes = json.getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > LARGEST_BYTES && json.length() > storedLength) {
+                throw new IllegalArgumentException(
+                        "The data of saga %s has %s bytes as JSON, but the limit is %s. Store a reference instead"
+                                .formatted(saga, bytes, LARGEST_BYTES));
+            }
+        }
+    }
+
     int version() {
         return migrations.isEmpty() ? 1 : migrations.lastKey();
     }
 
     /** Refuses a value that cannot be read back: its instance could never continue, and no release would start. */
     String write(T value) {
+        return write(value, null);
+    }
+
+    /** @param readable JSON that is known to be readable */
+    String write(T value, @Nullable String readable) {
         String json = toJson(value);
+        if (json.equals(readable)) {
+            return json;
+        }
         try {
             codec.read(json, type);
             return json;

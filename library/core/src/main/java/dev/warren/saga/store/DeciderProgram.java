@@ -25,6 +25,10 @@ public final class DeciderProgram<S, I, F> implements Program<S, I, F> {
         format = new DataFormat<>(codec, model.type(), model.dataMigrations());
     }
 
+    DeciderDefinition.Model<S, I, F> model() {
+        return model;
+    }
+
     @Override
     public String name() {
         return model.name();

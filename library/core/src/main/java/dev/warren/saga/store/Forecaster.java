@@ -55,7 +55,13 @@ final class Forecaster {
                 until = until == null || time.isAfter(until) ? time : until;
             }
             Object input = assumed.isPresent() ? assumed.get() : program.onDeadline(key, state);
-            if (!(program.decider().decide(state, input, time) instanceof Decision.Decided<Object, Object> decided)) {
+            Decision<Object, Object> decision;
+            try {
+                decision = program.decider().decide(state, input, time);
+            } catch (RuntimeException functionThrows) {
+                return SagaStatus.PARKED;
+            }
+            if (!(decision instanceof Decision.Decided<Object, Object> decided)) {
                 break;
             }
             program.actions(decided).forEach(action -> actions.merge(action, 1L, Long::sum));

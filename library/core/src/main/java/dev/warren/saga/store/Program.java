@@ -59,7 +59,7 @@ public interface Program<S, I, F> {
     Duration retention();
 
     /**
-     * @param before the stored state, or null; the data is left out if it has not changed
+     * @param before ignored, because data that was changed in place cannot be told from it
      * @param formerNames see {@link #formerNames}
      */
     Columns write(@Nullable S before, S state, Map<String, String> formerNames);

@@ -2,7 +2,9 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.saga.KnownDefinitions;
 import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** The sagas of a service, by name. */
 @API(status = INTERNAL)
@@ -38,8 +41,31 @@ public final class Programs {
 
     /** Returns the steps of a saga, or empty if it is a hand-written decider. */
     public Optional<SagaModel<?>> model(String name) {
+        var steps = steps(name);
+        return steps == null ? Optional.empty() : Optional.of(steps.model());
+    }
+
+    /** Returns null for a hand-written decider. */
+    @Nullable
+    StepsProgram<?> steps(String name) {
         Program<?, ?, ?> program = get(name);
-        return program instanceof StepsProgram<?> steps ? Optional.of(steps.model()) : Optional.empty();
+        return program instanceof StepsProgram<?> steps ? steps : null;
+    }
+
+    /** Returns the effects for which the calls of an instance wait. */
+    Set<String> queuedFor(String name, Object state) {
+        var steps = steps(name);
+        return steps != null && state instanceof SagaState<?> it ? steps.queuedFor(it) : Set.of();
+    }
+
+    public List<KnownDefinitions.Own> definitions() {
+        return byName.values().stream()
+                .map(program -> switch (program) {
+                    case StepsProgram<?> it -> Fingerprint.of(it.model());
+                    case DeciderProgram<?, ?, ?> it -> Fingerprint.of(it.model());
+                    default -> new KnownDefinitions.Own(program.name(), program.name(), List.of(), Set.of());
+                })
+                .toList();
     }
 
     /** @throws IllegalArgumentException if the service has no such saga */

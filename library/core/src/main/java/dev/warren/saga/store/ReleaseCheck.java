@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.saga.KnownDefinitions;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -25,12 +26,12 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public record ReleaseCheck(Programs programs, Set<String> abandoned) {
 
-    private static final int ROWS_AT_ONCE = 1_000;
+    private static final int ROWS_AT_ONCE = 500;
     private static final int MOST_PROBLEMS = 20;
 
     private static final String ACTIVE =
-            "select %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)"
-                    .formatted(SagaTable.COLUMNS);
+            "select %s, %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)"
+                    .formatted(SagaRows.RELEASED, SagaRows.SMALL_JSON);
 
     private static final String WAKE = """
             update /*warren.*/warren_sagas set deadline = least(deadline, ?)
@@ -43,13 +44,13 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
 
     /** Returns the problems, each with its number of instances. It changes nothing, and needs no tables. */
     public List<String> problems(Connection transaction) throws SQLException {
-        return problems(transaction, new HashMap<>());
+        return problems(transaction, new HashMap<>(), false);
     }
 
     /** Like {@link #problems}. If there are none, it updates the instances whose step was renamed or removed. */
     public List<String> beforeStart(Connection transaction, Instant now) throws SQLException {
         var steps = new HashMap<Group, Set<String>>();
-        var problems = problems(transaction, steps);
+        var problems = problems(transaction, steps, true);
         if (problems.isEmpty()) {
             for (var group : steps.entrySet()) {
                 move(transaction, group.getKey(), group.getValue(), now);
@@ -68,11 +69,23 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
     }
 
-    /** @param steps collects the steps that this release derives from the states in each group; empty text for none */
-    private List<String> problems(Connection transaction, Map<Group, Set<String>> steps) throws SQLException {
-        String exists = "select to_regclass(/*warren.*/'warren_sagas') is not null as exists";
-        if (!Sql.select(transaction, exists, row -> row.flag("exists")).getFirst()) {
+    private static boolean exists(Connection connection, String table) throws SQLException {
+        String exists = "select to_regclass(/*warren.*/'%s') is not null as exists".formatted(table);
+        return Sql.select(connection, exists, row -> row.flag("exists")).getFirst();
+    }
+
+    /**
+     * @param steps collects the steps that this release derives from the states in each group; empty text for none
+     * @param isStarting whether instances are left out that a running newer release continues
+     */
+    private List<String> problems(Connection transaction, Map<Group, Set<String>> steps, boolean isStarting)
+            throws SQLException {
+        if (!exists(transaction, "warren_sagas")) {
             return List.of();
+        }
+        var definitions = new KnownDefinitions(programs.definitions());
+        if (exists(transaction, "warren_saga_definitions")) {
+            definitions.read(transaction);
         }
         var counts = new TreeMap<Map.Entry<String, String>, Long>(
                 Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
@@ -83,7 +96,13 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                 while (rows.next()) {
                     var row = new Row(rows);
                     String saga = row.text("saga");
-                    problem(saga, row, steps).ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
+                    SagaRows.whole(
+                                    transaction,
+                                    SagaRows.RELEASED,
+                                    row,
+                                    it -> problem(it, definitions, steps, isStarting))
+                            .flatMap(it -> it)
+                            .ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
                 }
             }
         }
@@ -99,13 +118,25 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                 .toList();
     }
 
-    private Optional<String> problem(String saga, Row row, Map<Group, Set<String>> steps) throws SQLException {
+    private Optional<String> problem(
+            Row row, KnownDefinitions definitions, Map<Group, Set<String>> steps, boolean isStarting)
+            throws SQLException {
+        String saga = row.text("saga");
         if (!programs.names().contains(saga)) {
             return Optional.of("would never end, because the service no longer has this saga."
                     + " Add it again, or call removedSaga(\"%s\") on the builder".formatted(saga));
         }
         var program = programs.get(saga);
-        var columns = SagaTable.columns(row);
+        var columns = SagaRows.columns(row);
+        var writer = definitions.other(SagaRows.stamp(columns.progress()).definition());
+        if (writer != null && writer.isNewer()) {
+            if (isStarting && writer.isRunning()) {
+                return Optional.empty();
+            }
+            if (!writer.unknownSteps().isEmpty()) {
+                return Optional.of(writer.skippedSteps());
+            }
+        }
         try {
             steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
                     .add(Objects.requireNonNullElse(program.step(program.read(columns)), ""));

@@ -3,41 +3,94 @@ package dev.warren.saga.store;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.consume.SagaEvent;
+import dev.warren.internal.decider.InterceptedInputs;
+import dev.warren.internal.decider.QueuedEffects;
+import dev.warren.internal.saga.CommandIds;
+import dev.warren.internal.saga.RowDetails;
+import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
-import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** All sagas of a service as one decider, so that the engine handles their inputs in shared transactions. */
 @API(status = INTERNAL)
-public record SagaEngine(Programs programs, Clock clock)
+public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         implements Decider<SagaKey, StoredSaga, Command, SagaEngine.SagaEffect>,
-                Effects<Command, SagaEngine.SagaEffect> {
+                Effects<Command, SagaEngine.SagaEffect>,
+                QueuedEffects<Command, SagaEngine.SagaEffect>,
+                InterceptedInputs {
 
-    /** @param effect an effect of the saga's decider */
-    public record SagaEffect(SagaKey key, Object effect, Map<String, String> formerNames) {}
+    /**
+     * @param effect an effect of the saga's decider
+     * @param state that has requested a step's call; null for a hand-written decider
+     */
+    public record SagaEffect(
+            SagaKey key,
+            Object effect,
+            Map<String, String> formerNames,
+            @Nullable Object state,
+            RowDetails details) {
+
+        public SagaEffect(SagaKey key, Object effect, Map<String, String> formerNames) {
+            this(key, effect, formerNames, null, RowDetails.NONE);
+        }
+    }
+
+    public SagaEngine(Programs programs, Clock clock) {
+        this(programs, clock, SagaServices.byDefault(programs.definitions()));
+    }
+
+    @Override
+    public boolean isIntercepted(String handler, Object event) {
+        return services.interceptors().addsHeaders()
+                && programs.model(Programs.sagaOf(handler))
+                        .filter(it -> it.starts().containsKey(event.getClass()))
+                        .isPresent();
+    }
 
     /** @param event a {@link SagaEvent} */
     @Override
     public Command toInput(Object event, long sequence) {
         var routed = (SagaEvent) event;
         String saga = Programs.sagaOf(routed.handler());
-        return command(saga, programs.get(saga).decider().toInput(routed.event(), sequence));
+        Object input = programs.get(saga).decider().toInput(routed.event(), sequence);
+        if (input instanceof SagaInput.Start start && routed.intercepted() != null) {
+            return start(saga, start, routed.intercepted());
+        }
+        Command command = command(saga, input);
+        UUID cause = CommandIds.parse(routed.causationId());
+        return cause != null && input instanceof SagaInput.Received reply && programs.steps(saga) != null
+                ? new Command.SagaCommand(command.key(), new StepsInput.Reply(reply, cause))
+                : command;
     }
 
     /** Returns the command for an event that a saga's handler has received. */
     public Command command(String handler, Object event, long sequence) {
-        return toInput(new SagaEvent(handler, event), sequence);
+        return toInput(new SagaEvent(handler, event, null, null), sequence);
+    }
+
+    /**
+     * Returns the command that starts an instance with the headers of the publish interceptors.
+     *
+     * @param message that starts it, or null if the calling thread does
+     */
+    public Command start(String saga, SagaInput.Start start, @Nullable MessageMetadata message) {
+        SagaKey key = command(saga, start).key();
+        return new Command.SagaCommand(
+                key, new StepsInput.Start(start, services.interceptors().headers(saga, start.data(), message)));
     }
 
     /** Addresses an input of a saga's decider to its instance. */
@@ -53,7 +106,7 @@ public record SagaEngine(Programs programs, Clock clock)
 
     @Override
     public Retries retries(Command command) {
-        return command instanceof Command.SagaCommand it
+        return command instanceof Command.SagaCommand it && !(it.input() instanceof StepsInput)
                 ? programs.get(it.key().saga()).decider().retries(it.input())
                 : Retries.DEFAULT;
     }
@@ -65,98 +118,46 @@ public record SagaEngine(Programs programs, Clock clock)
 
     Decision<StoredSaga, SagaEffect> decide(
             @Nullable StoredSaga stored, Command command, Instant now, boolean withEffects) {
-        if (stored != null && stored.state() instanceof UnreadableStateException e) {
-            throw new IllegalStateException(
-                    "An instance of saga %s %s".formatted(stored.key().saga(), e.getMessage()));
+        if (stored != null) {
+            new NewerReleases(programs, services).requireOwn(stored);
+            if (stored.state() instanceof UnreadableStateException e) {
+                throw new IllegalStateException(
+                        "An instance of saga %s %s".formatted(stored.key().saga(), e.getMessage()));
+            }
         }
+        var change = new SagaChange(this, command.key(), stored, now);
         return switch (command) {
-            case Command.SagaCommand it -> apply(it.key(), stored, it.input(), now, withEffects);
-            case Command.SagaDeadline it -> stored == null ? Decision.ignore() : expire(stored, now);
+            case Command.SagaCommand it -> change.apply(it.input(), withEffects);
+            case Command.SagaDeadline it -> change.expire();
             case Command.SagaCallSkipped it -> Decision.ignore();
         };
     }
 
-    private Decision<StoredSaga, SagaEffect> expire(StoredSaga stored, Instant now) {
-        if (stored.deadline() == null || stored.deadline().isAfter(now)) {
-            return Decision.ignore();
-        }
-        var program = programs.get(stored.key().saga());
-        Instant deadline = program.deadline(stored.state());
-        if (deadline == null || deadline.isAfter(now)) {
-            // The release check has asked for the columns to be brought up to date.
-            return Decision.become(new StoredSaga(
-                    stored.key(),
-                    stored.state(),
-                    stored.formerNames(),
-                    program.status(stored.state()),
-                    program.step(stored.state()),
-                    stored.since(),
-                    deadline,
-                    stored.newHistory()));
-        }
-        Object input = program.onDeadline(stored.key().key(), stored.state());
-        var decision = apply(stored.key(), stored, input, now, true);
-        // Unless it fails, the same deadline would be found again and again, ahead of all others.
-        return decision instanceof Decision.Ignored
-                        || (decision instanceof Decision.Decided<StoredSaga, SagaEffect> it
-                                && it.state().state().equals(stored.state()))
-                ? Decision.reject("Saga %s did not clear or move its expired deadline".formatted(program.name()))
-                : decision;
-    }
-
-    private Decision<StoredSaga, SagaEffect> apply(
-            SagaKey key, @Nullable StoredSaga stored, Object input, Instant now, boolean withEffects) {
-        var program = programs.get(key.saga());
-        Object state = stored == null ? null : stored.state();
-        return switch (withEffects
-                ? program.decider().decide(state, input, now)
-                : program.decideWithoutEffects(state, input, now)) {
-            case Decision.Ignored<Object, Object> it -> Decision.ignore();
-            case Decision.Contradiction<Object, Object> it -> Decision.reject(it.reason());
-            case Decision.Decided<Object, Object> it -> {
-                var entry = new SagaInstance.HistoryEntry(
-                        now,
-                        program.describeInput(input),
-                        program.status(it.state()),
-                        program.step(it.state()),
-                        program.actions(it));
-                StoredSaga next = next(key, stored, it.state(), entry);
-                yield Decision.Decided.of(
-                        next,
-                        it.published(),
-                        it.effects().stream()
-                                .map(effect -> new SagaEffect(key, effect, next.formerNames()))
-                                .toList());
-            }
-        };
-    }
-
-    private StoredSaga next(SagaKey key, @Nullable StoredSaga before, Object state, SagaInstance.HistoryEntry entry) {
-        var program = programs.get(key.saga());
-        Instant deadline = program.deadline(state);
-        if (before == null) {
-            return new StoredSaga(
-                    key, state, Map.of(), entry.status(), entry.step(), entry.at(), deadline, List.of(entry));
-        }
-        boolean stays = before.status() == entry.status() && Objects.equals(before.step(), entry.step());
-        boolean keepsDeadline = deadline != null && deadline.equals(program.deadline(before.state()));
-        return new StoredSaga(
-                key,
-                state,
-                before.formerNames(),
-                entry.status(),
-                entry.step(),
-                stays ? before.since() : entry.at(),
-                keepsDeadline && before.deadline() != null ? before.deadline() : deadline,
-                Stream.concat(before.newHistory().stream(), Stream.of(entry)).toList());
+    @Override
+    public boolean enqueue(SagaEffect effect, Executor threads, Runnable perform, Consumer<Command> decider) {
+        return new StepCalls(programs, services, clock).enqueue(effect, threads, perform, decider);
     }
 
     @Override
     public Command perform(SagaEffect effect) {
-        return programs.get(effect.key().saga())
-                .perform(effect.key().key(), effect.effect(), effect.formerNames(), clock.instant())
-                .<Command>map(result -> new Command.SagaCommand(effect.key(), result))
-                .orElse(new Command.SagaCallSkipped(effect.key()));
+        SagaKey key = effect.key();
+        if (effect.effect() instanceof SagaCall call && programs.steps(key.saga()) != null) {
+            return new Command.SagaCommand(key, new StepCalls(programs, services, clock).perform(effect, call));
+        }
+        return programs.get(key.saga())
+                .perform(key.key(), effect.effect(), effect.formerNames(), clock.instant())
+                .<Command>map(result -> new Command.SagaCommand(key, result))
+                .orElse(new Command.SagaCallSkipped(key));
+    }
+
+    @Override
+    public int pending() {
+        return services.calls().pending();
+    }
+
+    @Override
+    public void stop() {
+        services.calls().stop();
     }
 
     @Override

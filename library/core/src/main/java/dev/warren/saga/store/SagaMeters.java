@@ -2,7 +2,9 @@ package dev.warren.saga.store;
 
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
+import dev.warren.saga.StepState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +39,8 @@ final class SagaMeters {
         for (String saga : sagas) {
             parked.put(saga, 0L);
             Gauge.builder("warren.sagas.parked", parked, it -> it.getOrDefault(saga, 0L))
-                    .description("Saga instances whose compensation keeps failing and needs an operator")
+                    .description(
+                            "Saga instances that need an operator, because a function has thrown or a compensation keeps failing")
                     .tag("saga", saga)
                     .register(registry);
             ended(saga, SagaStatus.COMPLETED);
@@ -60,10 +64,15 @@ final class SagaMeters {
             ended(saga.key().saga(), saga.status()).increment();
         } else if (saga.status() == SagaStatus.PARKED) {
             log.error(
-                    "An instance of saga {} is parked because the compensation of step {} keeps failing."
-                            + " Retry it, or mark it as compensated",
+                    "An instance of saga {} is parked in step {} and needs an operator: {}",
                     saga.key().saga(),
-                    saga.step());
+                    saga.step(),
+                    saga.state() instanceof SagaState<?> state
+                            ? state.steps().values().stream()
+                                    .filter(it -> it.status() == StepState.Status.PARKED)
+                                    .map(StepState::problem)
+                                    .collect(Collectors.joining("\n"))
+                            : "");
         }
     }
 

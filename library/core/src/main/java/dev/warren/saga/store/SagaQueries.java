@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record SagaQueries(Programs programs, DataSource database, Clock clock) {
 
     private static final int MOST_FORECAST = 10_000;
+    private static final int ROWS_AT_ONCE = 500;
 
     /** Skips through the index from group to group, so that the size of a group does not matter. */
     private static final String GROUPS = """
@@ -49,7 +50,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
             order by since, key limit ?""";
 
     private static final String FIND =
-            "select %s, history from /*warren.*/warren_sagas where saga = ? and key = ?".formatted(SagaTable.COLUMNS);
+            "select %s, history from /*warren.*/warren_sagas where saga = ? and key = ?".formatted(SagaRows.ALL);
 
     private static final String AUDIT_LOG =
             "select at, action, step, actor, note from /*warren.*/warren_saga_audit where saga = ? and key = ? order by id";
@@ -70,33 +71,36 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
 
     public List<WaitingSagas.Member> members(WaitingSagas group, WaitingSagas.@Nullable Member after, int limit)
             throws SQLException {
-        return members(
-                group,
-                "key, since, deadline",
-                row -> new WaitingSagas.Member(row.text("key"), row.time("since"), row.time("deadline")),
-                after,
-                limit);
-    }
-
-    public SagaForecast forecast(WaitingSagas group) throws SQLException {
-        var forecaster = new Forecaster(programs, clock.instant());
-        members(group, SagaTable.COLUMNS, row -> forecaster.add(SagaTable.read(programs, row)), null, MOST_FORECAST);
-        return forecaster.result();
-    }
-
-    private <T> List<T> members(
-            WaitingSagas group, String columns, Sql.Reader<T> reader, WaitingSagas.@Nullable Member after, int limit)
-            throws SQLException {
         return Sql.select(
                 database,
-                MEMBERS.formatted(columns),
-                reader,
+                MEMBERS.formatted("key, since, deadline"),
+                row -> new WaitingSagas.Member(row.text("key"), row.time("since"), row.time("deadline")),
                 group.saga(),
                 group.status(),
                 group.step(),
                 after == null ? Instant.EPOCH : after.since(),
                 after == null ? "" : after.key(),
                 limit);
+    }
+
+    public SagaForecast forecast(WaitingSagas group) throws SQLException {
+        var forecaster = new Forecaster(programs, clock.instant());
+        String select = MEMBERS.formatted(SagaRows.PLAIN + ", " + SagaRows.SMALL_JSON);
+        Sql.transact(
+                database,
+                transaction -> Sql.selectBytes(
+                        transaction,
+                        select,
+                        ROWS_AT_ONCE,
+                        row -> SagaRows.whole(
+                                transaction, SagaRows.PLAIN, row, it -> forecaster.add(SagaRows.read(programs, it))),
+                        group.saga(),
+                        group.status(),
+                        group.step(),
+                        Instant.EPOCH,
+                        "",
+                        MOST_FORECAST));
+        return forecaster.result();
     }
 
     public Optional<SagaInstance> find(SagaKey key) throws SQLException {
@@ -112,7 +116,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
     }
 
     private SagaInstance instance(Row row, List<SagaInstance.AuditEntry> auditLog) throws SQLException {
-        StoredSaga stored = SagaTable.read(programs, row);
+        StoredSaga stored = SagaRows.read(programs, row);
         var steps = new LinkedHashMap<String, StepState>();
         String reason = null;
         if (stored.state() instanceof SagaState<?> state) {
@@ -120,6 +124,7 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
             programs.model(stored.key().saga()).stream()
                     .flatMap(model -> model.steps().stream())
                     .forEach(step -> steps.put(step.name(), state.step(step.name())));
+            steps.compute(SagaState.END, (name, absent) -> state.steps().get(name));
         }
         return new SagaInstance(
                 stored.key().saga(),

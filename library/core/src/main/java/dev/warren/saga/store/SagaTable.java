@@ -2,19 +2,22 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.messaging.States;
-import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.saga.SagaStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 @API(status = INTERNAL)
 public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
-    static final String COLUMNS = "saga, key, status, step, since, deadline, data, progress";
+    /** The characters of large instances that a batch may load, so that they do not exhaust the heap. */
+    private static final int MOST_LARGE = 4 * 1024 * 1024;
 
     /**
      * One index lookup per key. A join could be planned as a scan while the table is small, and stay so as it grows.
@@ -35,17 +39,19 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
             select found.* from unnest(?::text[], ?::text[]) as wanted (saga, key), lateral (
                 select %s from /*warren.*/warren_sagas where saga = wanted.saga and key = wanted.key %s) as found""";
 
-    private static final String LOAD = BY_KEYS.formatted(COLUMNS, "for update");
+    private static final String LOAD = BY_KEYS.formatted(SagaRows.PLAIN + ", " + SagaRows.SMALL_JSON, "for update");
     private static final String TRACES = BY_KEYS.formatted("saga, key, trace", "limit 1");
 
     private static final String INSERT = """
             insert into /*warren.*/warren_sagas (
-                saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)
+                saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history,
+                timeout_since, other_timer)
             select saga, key, status, step, %1$s * since, %1$s * deadline, %1$s * expires_at,
-                subject::uuid, data::json, progress::json, trace, history
+                subject::uuid, data::json, progress::json, trace, history, %1$s * timeout_since, %1$s * other_timer
             from unnest(?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::bigint[],
-                        ?::text[], ?::text[], ?::text[], ?::text[], ?::text[])
-                as new (saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history)""".formatted("timestamptz 'epoch' + interval '1 millisecond'");
+                        ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[], ?::bigint[])
+                as new (saga, key, status, step, since, deadline, expires_at, subject, data, progress, trace, history,
+                        timeout_since, other_timer)""".formatted("timestamptz 'epoch' + interval '1 millisecond'");
 
     /** The rows exist and are locked, so this is an update that always uses the primary key. */
     private static final String UPDATE = INSERT + """
@@ -56,27 +62,59 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                     then excluded.since else excluded.expires_at end,
                 subject = excluded.subject, data = coalesce(excluded.data, warren_sagas.data),
                 progress = excluded.progress, trace = excluded.trace,
+                timeout_since = excluded.timeout_since, other_timer = excluded.other_timer, extension = 0,
                 history = right(warren_sagas.history || excluded.history, %s)""".formatted(History.LONGEST);
 
-    /** One index range per saga, because the expired deadlines of a removed saga stay in the index. */
-    private static final String DUE = """
-            select saga, key from unnest(?::text[]) as name, lateral (
-                select saga, key, deadline from /*warren.*/warren_sagas
-                where saga = name and deadline <= ? order by deadline limit ?) as due
-            order by deadline limit ?""";
+    /** A row of an earlier release has neither column, and its timeout began when it reached its step. */
+    private static final String EXTEND = """
+            update /*warren.*/warren_sagas set (extension, deadline) = (
+                select extension + overlap, least(other_timer, deadline + overlap * interval '1 millisecond')
+                from greatest(0, least(?, ? - (extract(epoch from coalesce(timeout_since, since)) * 1000)::bigint)) as overlap)
+            where deadline is not null and (timeout_since is not null or other_timer is null)""";
 
+    private final SagaEngine engine;
     private final Programs programs;
     private final SagaMeters meters;
+    private final DueSagas due;
 
     public SagaTable(Programs programs, MeterRegistry meters) {
-        this.programs = programs;
+        this(new SagaEngine(programs, Clock.systemUTC()), meters);
+    }
+
+    public SagaTable(SagaEngine engine, MeterRegistry meters) {
+        this.engine = engine;
+        this.programs = engine.programs();
         this.meters = new SagaMeters(programs.names(), meters);
+        due = new DueSagas(engine);
     }
 
     @Override
     public Map<SagaKey, StoredSaga> load(Connection transaction, Collection<Command> commands) throws SQLException {
         var loaded = new HashMap<SagaKey, StoredSaga>();
-        select(transaction, LOAD, commands, row -> read(programs, row)).forEach(it -> loaded.put(it.key(), it));
+        var large = new ArrayList<SagaKey>();
+        select(
+                transaction,
+                LOAD,
+                commands,
+                row -> row.text("progress") == null
+                        ? large.add(SagaRows.key(row))
+                        : loaded.put(SagaRows.key(row), SagaRows.read(programs, row)) == null);
+        long characters = 0;
+        for (SagaKey key : large) {
+            if (characters > MOST_LARGE) {
+                throw new BatchTooLargeException();
+            }
+            StoredSaga saga = SagaRows.fetch(transaction, SagaRows.PLAIN, key, row -> SagaRows.read(programs, row))
+                    .orElseThrow();
+            characters += String.valueOf(saga.details().data()).length()
+                    + saga.details().progress().length();
+            loaded.put(key, saga);
+        }
+        var definitions = new HashSet<String>();
+        loaded.values()
+                .forEach(it ->
+                        Optional.ofNullable(it.details().stamp().definition()).ifPresent(definitions::add));
+        engine.services().definitions().lookUp(transaction, definitions);
         return loaded;
     }
 
@@ -87,48 +125,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                 connection, sql, reader, Sql.array("text", keys, SagaKey::saga), Sql.array("text", keys, SagaKey::key));
     }
 
-    /** Reads the {@link #COLUMNS}. An unreadable state fails only the inputs of its instance, not the whole batch. */
-    static StoredSaga read(Programs programs, Row row) throws SQLException {
-        SagaKey key = key(row);
-        var program = programs.get(key.saga());
-        Instant deadline = row.time("deadline");
-        Object state;
-        Map<String, String> formerNames = Map.of();
-        try {
-            Program.Columns columns = columns(row);
-            state = program.read(columns);
-            formerNames = program.formerNames(columns);
-            Instant own = program.deadline(state);
-            if (own != null && deadline != null && deadline.isAfter(own)) {
-                state = program.postpone(state, Duration.between(own, deadline));
-            }
-        } catch (UnreadableStateException e) {
-            state = e;
-        }
-        return new StoredSaga(
-                key,
-                state,
-                formerNames,
-                row.constant(SagaStatus.class, "status"),
-                row.text("step"),
-                row.time("since"),
-                deadline,
-                List.of());
-    }
-
-    static Program.Columns columns(Row row) throws SQLException {
-        return new Program.Columns(row.text("data"), row.text("progress"));
-    }
-
-    private static SagaKey key(Row row) throws SQLException {
-        return new SagaKey(row.text("saga"), row.text("key"));
-    }
-
     @Override
     public void save(Connection transaction, Collection<Change<StoredSaga>> changes) throws SQLException {
         var byNovelty = changes.stream().collect(Collectors.partitioningBy(it -> it.before() == null));
         write(transaction, INSERT, byNovelty.getOrDefault(true, List.of()));
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
+        QueuedCalls.save(transaction, changes);
     }
 
     private void write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
@@ -139,12 +141,15 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
     /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
     boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
-        return Sql.update(transaction, INSERT + " on conflict do nothing", arrays(List.of(change))) == 1;
+        if (Sql.update(transaction, INSERT + " on conflict do nothing", arrays(List.of(change))) == 0) {
+            return false;
+        }
+        QueuedCalls.save(transaction, List.of(change));
+        return true;
     }
 
     private Object[] arrays(List<Change<StoredSaga>> changes) {
         var sagas = changes.stream().map(Change::after).toList();
-        var columns = changes.stream().map(this::columns).toList();
         return new Object[] {
             texts(sagas, it -> it.key().saga()),
             texts(sagas, it -> it.key().key()),
@@ -158,10 +163,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                             ? null
                             : it.since().plus(program(it).retention())),
             texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
-            texts(columns, Program.Columns::data),
-            texts(columns, Program.Columns::progress),
+            texts(changes, SagaTable::changedData),
+            texts(sagas, it -> it.details().progress()),
             texts(changes, Change::step),
-            texts(sagas, it -> History.write(it.newHistory()))
+            texts(sagas, it -> History.write(it.newHistory())),
+            times(sagas, it -> it.details().timeoutSince()),
+            times(sagas, it -> it.details().otherTimer())
         };
     }
 
@@ -169,10 +176,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         return programs.get(saga.key().saga());
     }
 
-    private Program.Columns columns(Change<StoredSaga> change) {
-        StoredSaga saga = change.after();
-        return program(saga)
-                .write(change.before() == null ? null : change.before().state(), saga.state(), saga.formerNames());
+    private static @Nullable String changedData(Change<StoredSaga> change) {
+        String data = change.after().details().data();
+        return change.before() != null
+                        && Objects.equals(data, change.before().details().data())
+                ? null
+                : data;
     }
 
     private static <T> Sql.Values texts(List<T> rows, Function<T, ? extends @Nullable Object> value) {
@@ -205,31 +214,29 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
     @Override
     public boolean hasDeadlineBefore(StoredSaga saga, Instant time) {
-        return saga.deadline() != null && saga.deadline().isBefore(time);
+        return !saga.details().queuedFor().isEmpty()
+                || (saga.deadline() != null && saga.deadline().isBefore(time));
     }
 
     @Override
     public List<Command> due(Connection connection, Instant now, int limit) throws SQLException {
         meters.countParked(connection);
-        var names = new Sql.Values("text", programs.names().toArray());
-        return Sql.select(connection, DUE, row -> new Command.SagaDeadline(key(row)), names, now, limit, limit);
+        return due.find(connection, now, limit);
     }
 
     @Override
     public Map<Command, String> steps(Connection connection, Collection<Command> due) throws SQLException {
+        var byKey = new HashMap<SagaKey, String>();
+        select(connection, TRACES, due, row -> Map.entry(SagaRows.key(row), Optional.ofNullable(row.text("trace"))))
+                .forEach(it -> it.getValue().ifPresent(trace -> byKey.put(it.getKey(), trace)));
         var traces = new HashMap<Command, String>();
-        select(connection, TRACES, due, row -> Map.entry(key(row), Optional.ofNullable(row.text("trace"))))
-                .forEach(it ->
-                        it.getValue().ifPresent(trace -> traces.put(new Command.SagaDeadline(it.getKey()), trace)));
+        due.forEach(command -> traces.compute(command, (it, absent) -> byKey.get(it.key())));
         return traces;
     }
 
     @Override
     public void postpone(Connection transaction, Duration by) throws SQLException {
-        Sql.update(
-                transaction,
-                "update /*warren.*/warren_sagas set deadline = deadline + ? * interval '1 millisecond' where deadline is not null",
-                by.toMillis());
+        Sql.update(transaction, EXTEND, by.toMillis(), engine.clock().millis());
     }
 
     @Override

@@ -30,6 +30,11 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
         /** Stores an event in the outbox, and relays it after the commit. */
         void publish(Connection transaction, SagaKey from, PublishedEvent event) throws SQLException;
 
+        /** Like {@link #publish(Connection, SagaKey, PublishedEvent)}, with the instance's message id and headers. */
+        default void publish(Connection transaction, StoredSaga from, PublishedEvent event) throws SQLException {
+            publish(transaction, from.key(), event);
+        }
+
         /** Makes an idle engine look for deadlines, because the change may have scheduled a call. */
         void expectDeadline();
     }
@@ -81,7 +86,7 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
                     yield Optional.empty();
                 }
                 for (PublishedEvent event : decided.published()) {
-                    outgoing.publish(transaction, command.key(), event);
+                    outgoing.publish(transaction, decided.state(), event);
                 }
                 outgoing.expectDeadline();
                 yield Optional.of(true);

@@ -26,13 +26,16 @@ final class StateFormat<T> {
         model.steps().forEach(step -> steps.put(step.name(), step));
     }
 
-    @SuppressWarnings("ReferenceEquality") // equals may ignore fields, as that of an entity does
-    Program.Columns write(@Nullable SagaState<T> before, SagaState<T> state, Map<String, String> formerNames) {
+    Program.Columns write(SagaState<T> state, Map<String, String> formerNames, @Nullable String readable) {
         T value = state.data();
-        boolean isStored = before != null && before.data() == value && data.version() == 1;
         String progress = DataFormat.generate(json -> {
             json.writeStartObject();
-            json.writeNumberField("version", data.version());
+            if (needsThisFormat(state)) {
+                json.writeNumberField("version", Integer.MAX_VALUE);
+                json.writeNumberField("dataVersion", data.version());
+            } else {
+                json.writeNumberField("version", data.version());
+            }
             put(json, "status", state.status().name());
             put(json, "sequence", state.sequence());
             put(json, "ended", state.ended());
@@ -46,7 +49,24 @@ final class StateFormat<T> {
             json.writeEndObject();
             json.writeEndObject();
         });
-        return new Program.Columns(value == null || isStored ? null : data.write(value), progress);
+        return new Program.Columns(value == null ? null : data.write(value, readable), progress);
+    }
+
+    /**
+     * Earlier versions of Warren would repeat a call with another idempotency key, and know neither queued calls nor parked
+     * functions. They leave an instance alone if its data has a higher version than theirs.
+     */
+    private boolean needsThisFormat(SagaState<T> saga) {
+        for (var entry : saga.steps().entrySet()) {
+            StepState state = entry.getValue();
+            Step<T> step = steps.get(entry.getKey());
+            if (state.isQueued()
+                    || state.isParkedBeforeCompensation()
+                    || (step != null && step.isCall() && state.status() == StepState.Status.RUNNING)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void write(JsonGenerator json, StepState step) throws IOException {
@@ -81,7 +101,11 @@ final class StateFormat<T> {
         for (var stored : progress.path("steps").properties()) {
             Step<T> step = steps.get(model.renamedSteps().getOrDefault(stored.getKey(), stored.getKey()));
             if (step != null) {
-                states.put(step.name(), read(step, stored.getValue()));
+                states.put(
+                        step.name(),
+                        read(step.success() == null ? null : step.success().type(), stored.getValue()));
+            } else if (stored.getKey().equals(SagaState.END)) {
+                states.put(SagaState.END, read(null, stored.getValue()));
             } else if (status.isActive() && !model.removedSteps().contains(stored.getKey())) {
                 boolean waits = stepStatus(stored.getValue()).isWaiting();
                 throw new UnreadableStateException(
@@ -112,9 +136,8 @@ final class StateFormat<T> {
         return names;
     }
 
-    private StepState read(Step<T> step, JsonNode node) {
+    private StepState read(@Nullable Class<?> replyType, JsonNode node) {
         String reply = node.path("reply").textValue();
-        Class<?> replyType = step.completedBy();
         return new StepState(
                 stepStatus(node),
                 node.path("attempts").asInt(),
@@ -138,6 +161,6 @@ final class StateFormat<T> {
     }
 
     static int version(JsonNode progress) {
-        return progress.path("version").asInt(1);
+        return progress.path("dataVersion").asInt(progress.path("version").asInt(1));
     }
 }

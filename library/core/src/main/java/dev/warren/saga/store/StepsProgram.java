@@ -2,6 +2,8 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.saga.Calls;
+import dev.warren.internal.saga.CommandIds;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
@@ -19,10 +21,13 @@ import dev.warren.saga.StepState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +43,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
+    private final DataFormat<T> data;
     private final StateFormat<T> format;
     private final Map<String, EffectHandler> effects;
 
@@ -50,11 +56,35 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         this.model = model;
         this.effects = Map.copyOf(effects);
         decider = new SagaDecider<>(model, subjects);
-        format = new StateFormat<>(model, new DataFormat<>(codec, model.type(), model.dataMigrations()));
+        data = new DataFormat<>(codec, model.type(), model.dataMigrations());
+        format = new StateFormat<>(model, data);
     }
 
     public SagaModel<T> model() {
         return model;
+    }
+
+    SagaDecider<T> steps() {
+        return decider;
+    }
+
+    DataFormat<T> data() {
+        return data;
+    }
+
+    Set<String> queuedFor(SagaState<?> state) {
+        var queued = new HashSet<String>();
+        state.steps().forEach((name, step) -> {
+            if (step.isQueued() && action(name, step.round() > 0) instanceof Step.Call<T> call) {
+                queued.add(call.effect());
+            }
+        });
+        return queued;
+    }
+
+    private Step.@Nullable Action<T> action(String step, boolean ofCompensation) {
+        var compensation = decider.stepNamed(step).compensation();
+        return !ofCompensation ? decider.stepNamed(step).action() : compensation == null ? null : compensation.action();
     }
 
     @Override
@@ -85,10 +115,16 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     @Override
     public @Nullable Instant deadline(SagaState<T> state) {
-        boolean lostItsStep = state.status().isActive() && state.waitingIn().isEmpty();
-        return lostItsStep
-                ? Instant.EPOCH
-                : state.nextDue().map(step -> state.step(step).due()).orElse(null);
+        boolean waits = false;
+        Instant first = null;
+        for (StepState step : state.steps().values()) {
+            waits |= step.status().isWaiting();
+            if (step.due() != null && (first == null || step.due().isBefore(first))) {
+                first = step.due();
+            }
+        }
+        boolean lostItsStep = state.status().isActive() && !waits;
+        return lostItsStep ? Instant.EPOCH : first;
     }
 
     @Override
@@ -105,6 +141,9 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     @Override
     public Optional<SagaInput> assumed(String key, SagaState<T> present, SagaState<T> future) {
+        if (!queuedFor(future).isEmpty()) {
+            return Optional.of(new SagaInput.Resume(key));
+        }
         return future.waitingIn().stream()
                 .filter(name -> future.step(name).status() == StepState.Status.COMPENSATING
                         && future.step(name).round() > present.step(name).round())
@@ -125,7 +164,12 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     @Override
     public Columns write(@Nullable SagaState<T> before, SagaState<T> state, Map<String, String> formerNames) {
-        return format.write(before, state, formerNames);
+        return write(state, formerNames, null);
+    }
+
+    /** @param readable JSON of the data that is known to be readable */
+    Columns write(SagaState<T> state, Map<String, String> formerNames, @Nullable String readable) {
+        return format.write(state, formerNames, readable);
     }
 
     @Override
@@ -146,34 +190,53 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     @Override
     public Optional<SagaInput> perform(String key, SagaCall call, Map<String, String> formerNames, Instant now) {
         // A compensation is always worth making. An action after its timeout would only have to be undone.
-        if (!call.isCompensation() && now.isAfter(call.timeout())) {
-            return Optional.empty();
-        }
+        return !call.isCompensation() && now.isAfter(call.timeout())
+                ? Optional.empty()
+                : Optional.of(perform(call, idempotencyKey(null, call, formerNames), Callable::call));
+    }
+
+    /** @param instance null for an instance of a release that had no ids, which keeps its keys */
+    UUID idempotencyKey(@Nullable UUID instance, SagaCall call, Map<String, String> formerNames) {
         String step = formerNames.getOrDefault(call.step(), call.step());
-        String identity = model.name() + "/" + step + "/" + call.round() + "/" + key;
-        String idempotencyKey = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
-                .toString();
+        if (instance != null) {
+            return CommandIds.of(instance, step, call.round());
+        }
+        String identity = model.name() + "/" + step + "/" + call.round() + "/" + call.key();
+        return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
+    }
+
+    Duration timeout(SagaCall call) {
+        return Objects.requireNonNull(decider.stepNamed(call.step()).timeout());
+    }
+
+    /** Runs the handler of an effect. */
+    interface Invoker {
+        Object invoke(Callable<Object> handler) throws Exception;
+    }
+
+    SagaInput perform(SagaCall call, UUID idempotencyKey, Invoker invoker) {
+        EffectHandler handler = Objects.requireNonNull(effects.get(call.effect()));
         try {
-            EffectHandler handler = Objects.requireNonNull(effects.get(call.effect()));
-            return Optional.of(call.succeeded(handler.call().perform(call.request(), idempotencyKey)));
+            return call.succeeded(
+                    invoker.invoke(() -> handler.call().perform(call.request(), idempotencyKey.toString())));
         } catch (NonRetryableException e) {
             log.info("Effect {} of saga {} was refused", call.effect(), model.name());
-            return Optional.of(call.failed(shorten(String.valueOf(e.getMessage())), true));
-        } catch (Exception e) {
+            return call.failed(shorten(String.valueOf(e.getMessage())), true);
+        } catch (Calls.TimedOutException e) {
+            return call.failed(SagaDecider.TIMED_OUT, false);
+        } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
             log.warn("Effect {} of saga {} failed at attempt {}", call.effect(), model.name(), call.attempt(), e);
-            boolean isRefusal = Failures.causes(e).stream().anyMatch(retries(call)::excludes);
-            return Optional.of(call.failed(shorten(e.toString()), isRefusal));
+            return Failures.causes(e).stream().anyMatch(retries(call)::excludes)
+                    ? call.abandoned(shorten(e.toString()))
+                    : call.failed(shorten(e.toString()), false);
         }
     }
 
     private Retries retries(SagaCall call) {
-        Step<T> step = model.steps().stream()
-                .filter(it -> it.name().equals(call.step()))
-                .findFirst()
-                .orElseThrow();
+        Step<T> step = decider.stepNamed(call.step());
         return call.isCompensation()
                 ? Objects.requireNonNull(step.compensation()).retries()
                 : step.retries();
@@ -191,6 +254,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             case SagaInput.TimedOut it -> it.step() + ": timer expired";
             case SagaInput.CallSucceeded it -> it.step() + ": call succeeded";
             case SagaInput.CallFailed it -> it.step() + (it.refused() ? ": call refused" : ": call failed");
+            case SagaInput.CallAbandoned it -> it.step() + ": call failed";
             case SagaInput.CompensationSucceeded it -> it.step() + ": compensation succeeded";
             case SagaInput.CompensationFailed it -> it.step() + ": compensation failed";
             case SagaInput.Cancel it -> "cancel";
@@ -198,6 +262,20 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             case SagaInput.MarkCompensated it -> it.step() + ": marked as compensated by an operator";
             case SagaInput.Resume it -> "its step was removed";
         };
+    }
+
+    /** @param input a {@link SagaInput} or a {@link StepsInput} */
+    String describe(Object input) {
+        return !(input instanceof StepsInput special)
+                ? describeInput((SagaInput) input)
+                : switch (special) {
+                    case StepsInput.Start it -> describeInput(it.start());
+                    case StepsInput.Reply it -> describeInput(it.received());
+                    case StepsInput.ChangingCall it -> describeInput(it.outcome());
+                    case StepsInput.FreePlace it -> it.effect() + ": a place is free";
+                    case StepsInput.Rescheduled it ->
+                        it.call().step() + (it.timeout() == null ? ": call waits for a place" : ": call started late");
+                };
     }
 
     @Override

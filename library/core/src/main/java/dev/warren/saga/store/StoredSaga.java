@@ -2,11 +2,15 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.decider.Envelopes;
+import dev.warren.internal.saga.RowDetails;
+import dev.warren.messaging.events.Message;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -27,4 +31,26 @@ public record StoredSaga(
         @Nullable String step,
         Instant since,
         @Nullable Instant deadline,
-        List<SagaInstance.HistoryEntry> newHistory) {}
+        List<SagaInstance.HistoryEntry> newHistory,
+        RowDetails details)
+        implements Envelopes {
+
+    public StoredSaga(
+            SagaKey key,
+            Object state,
+            Map<String, String> formerNames,
+            SagaStatus status,
+            @Nullable String step,
+            Instant since,
+            @Nullable Instant deadline,
+            List<SagaInstance.HistoryEntry> newHistory) {
+        this(key, state, formerNames, status, step, since, deadline, newHistory, RowDetails.NONE);
+    }
+
+    @Override
+    public Message address(long sequence, Message message) {
+        UUID id = details.commandIds().get(sequence);
+        return (id == null ? message : message.withMessageId(id))
+                .withHeaders(details.stamp().headers());
+    }
+}

@@ -33,7 +33,7 @@ class SagaBenchmarkIT {
 
     private static final int SAGAS = Integer.getInteger("warren.sagas", 10_000);
     private static final int WARM_UPS = 2;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = Integer.getInteger("warren.rounds", 3);
 
     @AutoClose
     private final RabbitNode broker = TestBroker.dedicatedNode();

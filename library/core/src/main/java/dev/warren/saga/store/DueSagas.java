@@ -1,0 +1,99 @@
+package dev.warren.saga.store;
+
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds the instances whose deadline has expired, and those whose call can get a place. Only on the decider's thread. */
+final class DueSagas {
+
+    private static final Duration HOUSEKEEPING = Duration.ofSeconds(5);
+
+    /** One index range per saga and effect, because the expired deadlines of a removed saga stay in the index. */
+    private static final String DUE = """
+            (select saga, key, null as effect from unnest(?::text[]) as name, lateral (
+                select saga, key, deadline from /*warren.*/warren_sagas
+                where saga = name and deadline <= ? order by deadline limit ?) as due
+             order by deadline)
+            union all
+            select saga, key, name from unnest(?::text[], ?::int[]) as wanted (name, room), lateral (
+                select saga, key from /*warren.*/warren_saga_calls
+                where effect = name and since <= ? and saga = any(?) and definition <> all(?)
+                order by since limit room) as queued
+            limit ?""";
+
+    /** Skips through the index, so that the length of a backlog does not matter. */
+    private static final String QUEUED_EFFECTS = """
+            with recursive effects as (
+                select min(effect) as effect from /*warren.*/warren_saga_calls
+                union all
+                select (select min(effect) from /*warren.*/warren_saga_calls where effect > effects.effect)
+                from effects where effect is not null)
+            select effect from effects where effect is not null""";
+
+    private final SagaEngine engine;
+    private final Sql.Values sagas;
+
+    /** This release's effects, and those of earlier ones for which calls still wait. */
+    private final Set<String> effects = new TreeSet<>();
+
+    private long nextHousekeeping = System.nanoTime();
+
+    DueSagas(SagaEngine engine) {
+        this.engine = engine;
+        sagas = new Sql.Values("text", engine.programs().names().toArray());
+        engine.programs().names().stream()
+                .flatMap(it -> engine.programs().model(it).stream())
+                .forEach(it -> effects.addAll(it.effects()));
+    }
+
+    /** @param time the present, or a later time to find out whether anything will be due by then */
+    List<Command> find(Connection connection, Instant time, int limit) throws SQLException {
+        var services = engine.services();
+        if (System.nanoTime() - nextHousekeeping >= 0) {
+            nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
+            services.definitions().heartbeat(connection);
+            effects.addAll(Sql.select(connection, QUEUED_EFFECTS, row -> row.text("effect")));
+        }
+        int least = time.isAfter(engine.clock().instant()) ? 1 : 0;
+        var room = new TreeMap<String, Integer>();
+        effects.forEach(
+                it -> room.put(it, Math.max(least, services.calls().of(it).room())));
+        var due = Sql.select(
+                connection,
+                DUE,
+                row -> command(row, room),
+                sagas,
+                time,
+                limit,
+                new Sql.Values("text", room.keySet().toArray()),
+                new Sql.Values("int4", room.values().toArray()),
+                time,
+                sagas,
+                new Sql.Values("text", services.definitions().runningElsewhere().toArray()),
+                limit);
+        room.forEach((effect, left) -> {
+            if (left > 0 && due.size() < limit) {
+                services.calls().of(effect).backlogIsEmpty();
+            }
+        });
+        return due;
+    }
+
+    private static Command command(Row row, Map<String, Integer> room) throws SQLException {
+        String effect = row.text("effect");
+        if (effect == null) {
+            return new Command.SagaDeadline(SagaRows.key(row));
+        }
+        room.merge(effect, -1, Integer::sum);
+        return new Command.SagaCommand(SagaRows.key(row), new StepsInput.FreePlace(effect));
+    }
+}

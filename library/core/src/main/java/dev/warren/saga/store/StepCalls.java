@@ -1,0 +1,79 @@
+package dev.warren.saga.store;
+
+import dev.warren.internal.saga.Calls;
+import dev.warren.internal.saga.InstanceStamp;
+import dev.warren.internal.saga.SagaServices;
+import dev.warren.messaging.MessageMetadata;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the calls of steps, each within its timeout and with its instance's headers. Thread-safe. */
+record StepCalls(Programs programs, SagaServices services, Clock clock) {
+
+    /** Returns false if the effect is that of a hand-written decider. */
+    boolean enqueue(SagaEngine.SagaEffect effect, Executor threads, Runnable perform, Consumer<Command> decider) {
+        if (!(effect.effect() instanceof SagaCall call)
+                || programs.steps(effect.key().saga()) == null) {
+            return false;
+        }
+        Consumer<@Nullable Instant> reschedule = timeout ->
+                decider.accept(new Command.SagaCommand(effect.key(), new StepsInput.Rescheduled(call, timeout)));
+        Runnable start = () -> {
+            Instant now = clock.instant();
+            if (!now.isBefore(call.timeout())) {
+                reschedule.accept(null);
+                return;
+            }
+            Instant timeout = now.plus(program(effect).timeout(call));
+            if (timeout.plus(Calls.MARGIN.dividedBy(4)).isAfter(call.timeout())) {
+                reschedule.accept(timeout.plus(Calls.MARGIN).truncatedTo(ChronoUnit.MILLIS));
+            }
+            perform.run();
+        };
+        services.calls().of(call.effect()).offer(threads, start, () -> reschedule.accept(null));
+        return true;
+    }
+
+    /** Returns the input for the end of the call. */
+    Object perform(SagaEngine.SagaEffect effect, SagaCall call) {
+        var program = program(effect);
+        InstanceStamp stamp = effect.details().stamp();
+        UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, effect.formerNames());
+        var after = new AtomicReference<String>();
+        SagaInput outcome = program.perform(call, idempotencyKey, handler -> {
+            var message =
+                    new MessageMetadata(idempotencyKey, call.effect(), null, call.attempt(), null, stamp.headers());
+            try {
+                return services.calls()
+                        .within(
+                                program.timeout(call),
+                                call.effect(),
+                                stamp.headers().isEmpty()
+                                        ? handler
+                                        : () -> services.interceptors().around(message, handler));
+            } finally {
+                if (effect.state() instanceof SagaState<?> state && state.data() != null) {
+                    after.set(program.data().toJson(state.data()));
+                }
+            }
+        });
+        String before = effect.details().data();
+        return before == null || after.get() == null || before.equals(after.get())
+                ? outcome
+                : new StepsInput.ChangingCall(call, outcome, before, after.get());
+    }
+
+    private StepsProgram<?> program(SagaEngine.SagaEffect effect) {
+        return Objects.requireNonNull(programs.steps(effect.key().saga()));
+    }
+}

@@ -1,0 +1,202 @@
+package dev.warren.saga.store;
+
+import com.fasterxml.uuid.Generators;
+import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.warren.internal.consume.StackTraces;
+import dev.warren.internal.saga.Calls;
+import dev.warren.internal.saga.CommandIds;
+import dev.warren.internal.saga.Execution;
+import dev.warren.internal.saga.RowDetails;
+import dev.warren.messaging.Decision;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaDecider;
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
+import dev.warren.saga.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One decision of a saga with steps in a running service. Not thread-safe. */
+final class StepsDecision<T> implements Execution<T> {
+
+    private static final Logger log = LoggerFactory.getLogger(StepsDecision.class);
+    private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
+
+    private final StepsProgram<T> program;
+    private final SagaDecider<T> decider;
+    private final String key;
+    private final Map<String, String> formerNames;
+    private final Predicate<String> hasPlace;
+    private final int storedLength;
+    private @Nullable SagaState<T> state;
+    private @Nullable String json;
+    private @Nullable Object input;
+
+    @Nullable
+    UUID id;
+
+    Map<String, String> headers;
+    final Map<Long, UUID> commandIds = new HashMap<>();
+
+    /** @param hasPlace whether a call of an effect can be made now */
+    @SuppressWarnings("unchecked") // the program has read the state
+    StepsDecision(StepsProgram<T> program, String key, @Nullable StoredSaga stored, Predicate<String> hasPlace) {
+        RowDetails row = stored == null ? RowDetails.NONE : stored.details();
+        this.program = program;
+        this.key = key;
+        this.hasPlace = hasPlace;
+        decider = program.steps();
+        formerNames = stored == null ? Map.of() : stored.formerNames();
+        state = stored == null ? null : (SagaState<T>) stored.state();
+        json = row.data();
+        storedLength = json == null ? 0 : json.length();
+        id = row.stamp().id();
+        headers = row.stamp().headers();
+    }
+
+    Decision<SagaState<T>, SagaCall> decide(Object next, Instant now) {
+        input = next;
+        if (!(next instanceof StepsInput special)) {
+            if (next instanceof SagaInput.Start && !hasStarted()) {
+                id = IDS.construct(now.toEpochMilli());
+            }
+            return decider.decide(state, (SagaInput) next, now, this);
+        }
+        return switch (special) {
+            case StepsInput.Start it -> {
+                headers = hasStarted() ? headers : it.headers();
+                yield decide(it.start(), now);
+            }
+            case StepsInput.Reply it -> reply(it.received(), it.cause(), now);
+            case StepsInput.ChangingCall it -> changingCall(it, now);
+            case StepsInput.FreePlace it -> decider.decide(state, new SagaInput.Resume(key), now, this);
+            case StepsInput.Rescheduled it -> decider.reschedule(state, it.call(), it.timeout(), now, this);
+        };
+    }
+
+    @SuppressWarnings("unchecked") // the state of this decision
+    Program.Columns write(Object decided) {
+        return program.write((SagaState<T>) decided, formerNames, json);
+    }
+
+    private boolean hasStarted() {
+        return state != null && state.status() != SagaStatus.NOT_STARTED;
+    }
+
+    private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, UUID cause, Instant now) {
+        Step<T> step = decider.stepOf(reply.event());
+        if (step == null || (hasStarted() && id == null)) {
+            return decide(reply, now);
+        }
+        var compensation = step.compensation();
+        boolean isConfirmation =
+                compensation != null && reply.event().getClass().equals(compensation.confirmedBy());
+        int round = roundOf(step.name(), cause);
+        if (isConfirmation && round > 0) {
+            return decide(new SagaInput.CompensationSucceeded(key, step.name(), round), now);
+        }
+        // A step that only waits has made no request, so any event with its key is the one that it waits for.
+        if (round >= 0
+                || (step.action() == null && !isConfirmation)
+                || (state != null && state.steps().keySet().stream().anyMatch(it -> roundOf(it, cause) >= 0))) {
+            return decide(reply, now);
+        }
+        log.debug("Saga {} ignores the reply to the command {} of another instance", program.name(), cause);
+        return Decision.ignore();
+    }
+
+    /** Returns the round in which a step has sent the command, or -1. */
+    private int roundOf(String step, UUID command) {
+        int round = state == null || id == null ? -1 : state.step(step).round();
+        while (round >= 0 && !commandId(step, round).equals(command)) {
+            round--;
+        }
+        return round;
+    }
+
+    private UUID commandId(String step, int round) {
+        return CommandIds.of(Objects.requireNonNull(id), formerNames.getOrDefault(step, step), round);
+    }
+
+    private Decision<SagaState<T>, SagaCall> changingCall(StepsInput.ChangingCall call, Instant now) {
+        if (state == null || call.after().equals(json)) {
+            return decide(call.outcome(), now);
+        }
+        if (!call.before().equals(json)) {
+            return decide(
+                    call.call().abandoned("its call changed the data in place while another step changed it too"), now);
+        }
+        json = call.after();
+        var changed = new SagaState<>(
+                state.status(),
+                program.data().read(json, program.model().type()),
+                state.steps(),
+                state.reason(),
+                state.ended(),
+                state.sequence());
+        state = changed;
+        var decision = decide(call.outcome(), now);
+        return decision instanceof Decision.Ignored ? Decision.become(changed) : decision;
+    }
+
+    @Override
+    public boolean mayCall(String effect) {
+        return switch (input) {
+            case StepsInput.FreePlace it when it.effect().equals(effect) -> true;
+            case null, default -> hasPlace.test(effect);
+        };
+    }
+
+    @Override
+    public Duration callMargin() {
+        return Calls.MARGIN;
+    }
+
+    /** A failed start leaves no instance, and a function may reject a message on purpose. Their senders learn of it. */
+    @Override
+    public @Nullable String problem(Throwable failure) {
+        boolean rejectsMessage = input instanceof SagaInput.Received && failure instanceof NonRetryableException;
+        return input instanceof SagaInput.Start || rejectsMessage ? null : StackTraces.of(failure);
+    }
+
+    @Override
+    public void changed(T data) {
+        String next = program.data().write(data);
+        DataFormat.requireSize(program.name(), next, storedLength);
+        // It is needed for every write, so it must not throw then.
+        var unused = program.model().person().apply(data);
+        json = next;
+    }
+
+    @Override
+    public T restore(T data) {
+        return json == null ? data : program.data().read(json, program.model().type());
+    }
+
+    @Override
+    public boolean canStore(Object reply) {
+        try {
+            var unused = program.data().read(program.data().toJson(reply), reply.getClass());
+            return true;
+        } catch (IllegalArgumentException | UnreadableStateException notJson) {
+            return false;
+        }
+    }
+
+    @Override
+    public void commanded(long sequence, String step, int round) {
+        if (id != null) {
+            commandIds.put(sequence, commandId(step, round));
+        }
+    }
+}

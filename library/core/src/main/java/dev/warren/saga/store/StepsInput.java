@@ -1,0 +1,25 @@
+package dev.warren.saga.store;
+
+import dev.warren.saga.SagaCall;
+import dev.warren.saga.SagaInput;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The inputs of a saga with steps that only a running service has, beside each {@link SagaInput}. */
+sealed interface StepsInput {
+
+    record Start(SagaInput.Start start, Map<String, String> headers) implements StepsInput {}
+
+    /** @param cause the id of the saga command whose handler published the event */
+    record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}
+
+    /** The end of a call that has changed the data in place, with the data's JSON before and after it. */
+    record ChangingCall(SagaCall call, SagaInput outcome, String before, String after) implements StepsInput {}
+
+    record FreePlace(String effect) implements StepsInput {}
+
+    /** @param timeout of a call that has started late; null if it has not started */
+    record Rescheduled(SagaCall call, @Nullable Instant timeout) implements StepsInput {}
+}
