@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a path through a {@link StateSpace} as the source of a {@link Story} that fails at its end. */
 final class Counterexample<W> {
@@ -74,13 +75,9 @@ final class Counterexample<W> {
             return end(".expectThat(%s,%sstate -> %s)"
                     .formatted(source.of("this is fixed: " + fault), NEXT_ARGUMENT, finding.condition));
         }
-        var arguments = new ArrayList<>(List.of(source.of(fault), source.of(story.state())));
-        if (!story.outputs().isEmpty()) {
-            arguments.add(story.outputs().stream()
-                    .map(type -> source.name(type) + ".class")
-                    .collect(Collectors.joining(", ")));
-        }
-        return end(".expectFixed(%s)".formatted(String.join("," + NEXT_ARGUMENT, arguments)));
+        return end(Stream.of(fault, story.describeState(), story.describeOutputs())
+                .map(source::of)
+                .collect(Collectors.joining("," + NEXT_ARGUMENT, ".expectFixed(", ")")));
     }
 
     private String end(String expectation) {

@@ -1,6 +1,8 @@
 package dev.warren.simulation;
 
 import dev.warren.Event;
+import dev.warren.EventCodec;
+import dev.warren.internal.json.Jackson2Codec;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.events.Subjects;
 import dev.warren.saga.EffectHandler;
@@ -10,6 +12,7 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.store.JsonCodec;
 import dev.warren.saga.store.StepsProgram;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,21 @@ final class SagaDeciders {
     };
 
     private SagaDeciders() {}
+
+    static EventCodec defaultCodec() {
+        var jackson = new Jackson2Codec(Jackson2Codec.defaultMapper());
+        return new EventCodec() {
+            @Override
+            public byte[] write(Object event) throws IOException {
+                return jackson.write(event);
+            }
+
+            @Override
+            public <T> T read(byte[] json, Class<T> type) throws IOException {
+                return type.cast(jackson.read(json, type));
+            }
+        };
+    }
 
     /** Unlike {@link SagaDefinition#decider()}, this respects {@link Event#subject()}. */
     static <T> SagaDecider<T> of(SagaDefinition<T> saga) {

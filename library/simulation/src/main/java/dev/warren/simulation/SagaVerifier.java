@@ -3,6 +3,7 @@ package dev.warren.simulation;
 import static dev.warren.simulation.Verification.requireAtLeast;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.EventCodec;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDefinition;
@@ -12,9 +13,11 @@ import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -45,6 +48,7 @@ public final class SagaVerifier<T> {
 
     private static final List<String> ASSUMPTIONS = List.of(
             "A participant that refuses has done nothing for that attempt.",
+            "A participant acts once on the attempts of one command or call, which all have the same id.",
             "A participant that takes effect after its compensation, or before it was asked, does answer.",
             "A participant that never replies remembers a compensation that overtakes its command.",
             "A compensation without compensatedOn(…) is carried out, as is any after one that was confirmed.",
@@ -62,6 +66,8 @@ public final class SagaVerifier<T> {
     private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants = new ArrayList<>();
     private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants = new ArrayList<>();
     private UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation = UnaryOperator.identity();
+    private final Set<String> acceptedRequests = new HashSet<>();
+    private EventCodec codec = SagaDeciders.defaultCodec();
     private boolean isCancelled;
     private int operatorActions;
     private int retries = 1;
@@ -143,6 +149,21 @@ public final class SagaVerifier<T> {
         return this;
     }
 
+    /**
+     * Accepts what the requests of a step contain: a compensation whose receiver copes without the reply's values, or a
+     * command that is meant to be repeated.
+     */
+    public SagaVerifier<T> acceptRequests(String step) {
+        acceptedRequests.add(step(step).name());
+        return this;
+    }
+
+    /** Sets how the saga's data is converted to JSON, if the service does not use Warren's default mapper. */
+    public SagaVerifier<T> codec(EventCodec codec) {
+        this.codec = Objects.requireNonNull(codec, "codec");
+        return this;
+    }
+
     /** Lets a caller or an operator cancel the instance at any time. Events in {@code cancelsOn} are always explored. */
     public SagaVerifier<T> cancellation() {
         isCancelled = true;
@@ -196,15 +217,16 @@ public final class SagaVerifier<T> {
         if (isCancelled) {
             cancellations.add(new SagaInput.Cancel(start.key(), "cancelled"));
         }
+        var answers = model.steps().stream().map(samples::answers).toList();
+        ReplyMatching.check(model, model.type().cast(start.data()), start.key(), replies);
+        var data = new DataChecks(codec);
+        var requests = new RequestChecks<>(model, answers, data, acceptedRequests);
         var checks = new StepsChecks<>(model, invariants, endInvariants);
         var space = new StepsSpace<>(
                 saga,
                 new StepsSpace.Bounds(retries, faultySteps, operatorActions, earlySteps),
-                new StepsSpace.Inputs(
-                        start,
-                        cancellations,
-                        model.steps().stream().map(samples::answers).toList()),
-                new StepsDecisions<>(model, mutation.apply(decider)),
+                new StepsSpace.Inputs(start, cancellations, answers),
+                new StepsDecisions<>(model, mutation.apply(decider), data, requests),
                 checks);
         var bounds = bounds(!cancellations.isEmpty());
         var found = new Explorer<>("Saga " + saga.name(), space, bounds, ASSUMPTIONS)

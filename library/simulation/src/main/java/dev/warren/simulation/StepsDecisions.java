@@ -20,7 +20,16 @@ final class StepsDecisions<T> {
     private final List<Step<T>> steps;
     private final Decider<String, SagaState<T>, SagaInput, SagaCall> decider;
 
-    StepsDecisions(SagaModel<T> model, Decider<String, SagaState<T>, SagaInput, SagaCall> decider) {
+    private final DataChecks data;
+    private final RequestChecks<T> requests;
+
+    StepsDecisions(
+            SagaModel<T> model,
+            Decider<String, SagaState<T>, SagaInput, SagaCall> decider,
+            DataChecks data,
+            RequestChecks<T> requests) {
+        this.data = data;
+        this.requests = requests;
         this.model = model;
         this.decider = decider;
         steps = model.steps();
@@ -35,7 +44,15 @@ final class StepsDecisions<T> {
     }
 
     StepsWorld<T> apply(StepsWorld<T> world, SagaInput input) {
-        return switch (decide(world, input)) {
+        Object before =
+                input instanceof SagaInput.Start it ? it.data() : world.saga().data();
+        String json = data.json(before);
+        var decision = decide(world, input);
+        if (decision instanceof Decision.Decided<SagaState<T>, SagaCall> it) {
+            data.requireUnchanged(before, json);
+            data.requireSurvivesJson(it.state().data());
+        }
+        return switch (decision) {
             case Decision.Ignored<SagaState<T>, SagaCall> ignored -> {
                 if (input instanceof SagaInput.TimedOut timer) {
                     throw new Finding(
@@ -79,6 +96,9 @@ final class StepsDecisions<T> {
                                 .formatted(step.name(), after.problem()),
                         "state.step(\"%s\").problem() == null".formatted(step.name()));
             }
+        }
+        if (fault == null) {
+            requests.check(world.saga(), decision.state());
         }
         return new StepsWorld<>(
                 decision.state(), List.of(participants), finalEvents(world, events), world.operatorActions(), fault);

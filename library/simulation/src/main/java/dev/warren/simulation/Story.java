@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -46,14 +48,14 @@ public final class Story<S, I, F> {
     private final @Nullable S state;
     private final Instant now;
     private final @Nullable Decision<S, F> last;
-    private final List<Class<?>> outputs;
+    private final List<Object> outputs;
 
     private Story(
             Decider<?, S, I, F> decider,
             @Nullable S state,
             Instant now,
             @Nullable Decision<S, F> last,
-            List<Class<?>> outputs) {
+            List<Object> outputs) {
         this.outputs = outputs;
         this.decider = decider;
         this.state = state;
@@ -106,10 +108,8 @@ public final class Story<S, I, F> {
             return new Story<>(decider, state, now, decision, outputs);
         }
         var more = new ArrayList<>(outputs);
-        it.published().forEach(published -> more.add(published.event().getClass()));
-        it.effects()
-                .forEach(effect -> more.add(
-                        effect instanceof Enum<?> constant ? constant.getDeclaringClass() : effect.getClass()));
+        it.published().forEach(published -> more.add(published.event()));
+        more.addAll(it.effects());
         return new Story<>(decider, it.state(), now, decision, more);
     }
 
@@ -140,11 +140,24 @@ public final class Story<S, I, F> {
     /**
      * Expects that the story no longer has the outcome in which a verifier found a fault. A verifier prints this call;
      * once the fault is fixed, replace it with the outcome that you expect.
+     */
+    public Story<S, I, F> expectFixed(String fault, String faultyState, String faultyOutputs) {
+        if (describeState().equals(faultyState) && describeOutputs().equals(faultyOutputs)) {
+            throw new AssertionError("%s. The state is %s".formatted(fault, faultyState));
+        }
+        return this;
+    }
+
+    /**
+     * Like {@link #expectFixed(String, String, String)}, with the outcome as objects.
      *
      * @param faultyOutputs the classes of all events and effects since the start of the story, in order
      */
     public Story<S, I, F> expectFixed(String fault, @Nullable S faultyState, Class<?>... faultyOutputs) {
-        if (Objects.equals(state, faultyState) && outputs.equals(List.of(faultyOutputs))) {
+        var classes = outputs.stream()
+                .<Class<?>>map(it -> it instanceof Enum<?> constant ? constant.getDeclaringClass() : it.getClass())
+                .toList();
+        if (Objects.equals(state, faultyState) && classes.equals(List.of(faultyOutputs))) {
             throw new AssertionError("%s. The state is %s".formatted(fault, state));
         }
         return this;
@@ -231,8 +244,27 @@ public final class Story<S, I, F> {
         return state;
     }
 
-    List<Class<?>> outputs() {
-        return outputs;
+    String describeState() {
+        if (!(state instanceof SagaState<?> saga)) {
+            return describe(state);
+        }
+        return new TreeMap<>(saga.steps())
+                .entrySet().stream()
+                        .map(it -> it.getKey() + " " + it.getValue().status())
+                        .collect(Collectors.joining(", ", saga.status() + " (", ") with " + describe(saga.data())));
+    }
+
+    String describeOutputs() {
+        return outputs.stream()
+                .map(it -> it instanceof SagaCall call
+                        ? call.effect() + "(" + describe(call.request()) + ")"
+                        : describe(it))
+                .collect(Collectors.joining(", ", outputs.isEmpty() ? "sent nothing" : "sent ", ""));
+    }
+
+    /** Without the identity hash codes of {@link Object#toString}, which differ in each run. */
+    private static String describe(@Nullable Object value) {
+        return String.valueOf(value).replaceAll("@[0-9a-f]{5,8}\\b", "");
     }
 
     private Optional<Decision.Decided<S, F>> decided() {

@@ -1,0 +1,178 @@
+package dev.warren.simulation;
+
+import dev.warren.saga.SagaInput;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.SagaState;
+import dev.warren.saga.Step;
+import dev.warren.saga.StepState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds faults in what a saga's commands, calls and compensations contain. Not thread-safe. */
+final class RequestChecks<T> {
+
+    /** The default of {@code messaging.retention.inbox}. */
+    private static final Duration INBOX_RETENTION = Duration.ofDays(30);
+
+    private final SagaModel<T> model;
+    private final List<Step<T>> steps;
+    private final List<StepAnswers> answers;
+    private final DataChecks json;
+    private final Set<String> accepted;
+    private final Set<List<?>> checked = new HashSet<>();
+
+    /** @param accepted the steps whose requests are not checked */
+    RequestChecks(SagaModel<T> model, List<StepAnswers> answers, DataChecks json, Set<String> accepted) {
+        this.model = model;
+        this.steps = model.steps();
+        this.answers = answers;
+        this.json = json;
+        this.accepted = accepted;
+    }
+
+    /** Checks what a decision has sent. */
+    void check(SagaState<T> before, SagaState<T> after) {
+        T data = after.data();
+        for (Step<T> step : steps) {
+            StepState now = after.step(step.name());
+            StepState earlier = before.step(step.name());
+            boolean isCompensated = now.round() > earlier.round() && step.compensation() != null;
+            boolean isSent = now.attempts() > 0 && earlier.attempts() == 0 && step.action() != null;
+            if (data == null || !(isCompensated || isSent) || accepted.contains(step.name())) {
+                continue;
+            }
+            var unanswered = steps.stream()
+                    .filter(it -> it.success() != null && !after.step(it.name()).succeeded())
+                    .toList();
+            if (!checked.add(List.of(
+                    step.name(),
+                    isSent,
+                    isCompensated,
+                    json.json(data),
+                    unanswered.stream().map(Step::name).toList()))) {
+                continue;
+            }
+            if (isCompensated) {
+                unanswered.forEach(other -> requireNoMissingValue(step, other, data));
+            }
+            if (isSent) {
+                requireNotRepeated(step, after, data);
+                unanswered.forEach(other -> requireEqualRetries(step, other, data));
+            }
+        }
+    }
+
+    private void requireNoMissingValue(Step<T> step, Step<T> unanswered, T data) {
+        var action = Objects.requireNonNull(step.compensation()).action();
+        String without = request(action, data);
+        for (String with : requestsAfter(unanswered, action, data)) {
+            // Another step's reply may just as well change a value that was already there.
+            if (without != null && (step.equals(unanswered) ? !with.equals(without) : nulls(with) < nulls(without))) {
+                throw finding(
+                        step,
+                        "The compensation of step %s passes on a value from the reply of step %s, which may never come: it sends %s instead of %s. Identify what to undo by the saga's key"
+                                .formatted(step.name(), unanswered.name(), without, with));
+            }
+        }
+    }
+
+    private static int nulls(String json) {
+        return json.split(":null", -1).length;
+    }
+
+    private void requireNotRepeated(Step<T> step, SagaState<T> state, T data) {
+        var action = Objects.requireNonNull(step.action());
+        for (Step<T> earlier : steps.subList(0, steps.indexOf(step))) {
+            if (step.compensation() != null
+                    && earlier.compensation() != null
+                    && state.step(earlier.name()).attempts() > 0
+                    && earlier.action() != null
+                    && earlier.action().label().equals(action.label())
+                    && json.json(create(action, data)).equals(json.json(create(earlier.action(), data)))) {
+                throw finding(
+                        step,
+                        "Step %s repeats the %s of step %s, so it takes effect twice and one compensation undoes both. Make the requests differ"
+                                .formatted(step.name(), action.label(), earlier.name()));
+            }
+        }
+        Duration span = Duration.ZERO;
+        for (int attempt = 1; step.retries().delayAfter(attempt).isPresent(); attempt++) {
+            span = span.plus(Objects.requireNonNull(step.timeout()))
+                    .plus(step.retries().delayAfter(attempt).orElseThrow());
+        }
+        if (!step.isCall() && span.compareTo(INBOX_RETENTION) > 0) {
+            throw finding(
+                    step,
+                    "Step %s repeats its %s after %s days, when a participant's inbox has forgotten it. Retry sooner"
+                            .formatted(step.name(), action.label(), span.toDays()));
+        }
+    }
+
+    private void requireEqualRetries(Step<T> step, Step<T> unanswered, T data) {
+        var action = Objects.requireNonNull(step.action());
+        if (step.equals(unanswered)
+                || step.retries().delayAfter(1).isEmpty()
+                || model.stages().stream().noneMatch(it -> it.contains(step) && it.contains(unanswered))) {
+            return;
+        }
+        String first = request(action, data);
+        for (String retry : requestsAfter(unanswered, action, data)) {
+            if (first != null && !retry.equals(first)) {
+                throw finding(
+                        step,
+                        "Step %s can repeat its %s as %s instead of %s, under the same id, because step %s runs in parallel. Put one after the other"
+                                .formatted(step.name(), action.label(), retry, first, unanswered.name()));
+            }
+        }
+    }
+
+    /** Returns the requests that an action would create after each success of a step. */
+    private List<String> requestsAfter(Step<T> step, Step.Action<T> action, T data) {
+        var requests = new ArrayList<String>();
+        String before = json.json(data);
+        for (SagaInput success : answers.get(steps.indexOf(step)).successes()) {
+            Object reply = success instanceof SagaInput.Received it
+                    ? it.event()
+                    : ((SagaInput.CallSucceeded) success).result();
+            try {
+                Optional.ofNullable(request(
+                                action,
+                                Objects.requireNonNull(step.success()).update().apply(data, reply)))
+                        .ifPresent(requests::add);
+            } catch (RuntimeException impossibleOrder) {
+                // The search reports it if the reply can really arrive in this state.
+            }
+            json.requireUnchanged(data, before);
+        }
+        return requests;
+    }
+
+    /** Returns null if the request is the whole data, because it is then unknown which parts its receiver uses. */
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable String request(Step.Action<T> action, T data) {
+        Object request = create(action, data);
+        return request == data || request == null ? null : json.json(request);
+    }
+
+    /** Returns null if the function throws, which the search reports where that can happen. */
+    static <T> @Nullable Object create(Step.Action<T> action, T data) {
+        try {
+            return switch (action) {
+                case Step.Publish<T> it -> it.event().apply(data);
+                case Step.Call<T> it -> it.request().apply(data);
+            };
+        } catch (RuntimeException reportedByTheSearch) {
+            return null;
+        }
+    }
+
+    private static Finding finding(Step<?> step, String fault) {
+        return new Finding("%s; or, if this is intended, call acceptRequests(\"%s\")".formatted(fault, step.name()));
+    }
+}
