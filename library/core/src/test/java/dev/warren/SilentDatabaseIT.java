@@ -151,7 +151,14 @@ class SilentDatabaseIT {
 
     /** Leaves idle connections in the pool, which become half open as well. */
     private static void fill(DataSource pool) throws SQLException {
-        Sql.transact(pool, a -> Sql.transact(pool, b -> Sql.transact(pool, c -> Sql.transact(pool, d -> true))));
+        // Not through Warren, which would then know these connections.
+        try (var a = pool.getConnection();
+                var b = pool.getConnection();
+                var c = pool.getConnection();
+                var d = pool.getConnection()) {
+            assertThat(a.isClosed() || b.isClosed() || c.isClosed() || d.isClosed())
+                    .isFalse();
+        }
     }
 
     private static Transactions managerOf(DataSource pool) {

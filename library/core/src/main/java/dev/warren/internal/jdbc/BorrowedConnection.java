@@ -72,7 +72,7 @@ public final class BorrowedConnection implements AutoCloseable {
         var use = ConnectionWatchdog.begin(new Pool(database));
         Connection pooled = null;
         try {
-            pooled = database.getConnection();
+            pooled = Borrowing.from(database, use.isRepeatable);
             use.obtained(pooled);
             var borrowed = new BorrowedConnection(use, pooled);
             borrowed.borrowedAutoCommit = pooled.getAutoCommit();

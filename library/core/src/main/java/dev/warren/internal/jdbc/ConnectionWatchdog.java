@@ -59,7 +59,7 @@ public final class ConnectionWatchdog {
     public static final class Use implements AutoCloseable {
         private final Source source;
         private final Thread thread = Thread.currentThread();
-        private final boolean isRepeatable = background.get();
+        final boolean isRepeatable = background.get();
         private final long began = System.nanoTime();
         private volatile @Nullable PgConnection driver;
 
