@@ -131,6 +131,12 @@ public final class Sagas {
         act(instance, new SagaInput.Cancel(instance.key(), reason), "CANCEL", null, actor, reason);
     }
 
+    /** Continues an instance without its parked step, for example because the step was done by other means. */
+    public void skip(String saga, Object key, String step, String note, String actor) throws SQLException {
+        SagaKey instance = key(saga, key);
+        act(instance, new SagaInput.Skip(instance.key(), step), "SKIP", step, actor, note);
+    }
+
     /** Records that a step was undone by other means, and continues with the compensation of earlier steps. */
     public void markCompensated(String saga, Object key, String step, String note, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
@@ -161,7 +167,7 @@ public final class Sagas {
                         && stored.state() instanceof SagaState<?> state
                         && state.reason() != null
                         && SagaState.END.equals(stored.step());
-                var giveUp = new Command.SagaCommand(key, new SagaInput.MarkCompensated(key.key(), SagaState.END));
+                var giveUp = new Command.SagaCommand(key, new SagaInput.Skip(key.key(), SagaState.END));
                 if (!transactions().apply(transaction, givesUp ? giveUp : command)) {
                     throw new IllegalStateException("%s has no effect on this instance of saga %s, which is %s"
                             .formatted(action, key.saga(), stored.status()));
@@ -197,9 +203,7 @@ public final class Sagas {
 
     <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
         return transactions()
-                .start(
-                        inSchema(transaction),
-                        transactions().engine().start(saga.name(), (SagaInput.Start) saga.start(data), null));
+                .start(inSchema(transaction), transactions().engine().start(saga.name(), saga.start(data), null));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.warren.console;
 
 import dev.warren.Sagas;
+import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
 import dev.warren.saga.SagaForecast;
@@ -33,6 +34,9 @@ final class SagaRoutes {
             action((sagas, saga, key, given, actor) -> sagas.retry(saga, key, given.text("step"), actor)),
             "POST sagas/cancel",
             action((sagas, saga, key, given, actor) -> sagas.cancel(saga, key, given.text("reason"), actor)),
+            "POST sagas/skip",
+            action((sagas, saga, key, given, actor) ->
+                    sagas.skip(saga, key, given.text("step"), given.text("reason"), actor)),
             "POST sagas/mark-compensated",
             action((sagas, saga, key, given, actor) ->
                     sagas.markCompensated(saga, key, given.text("step"), given.text("reason"), actor)));
@@ -65,11 +69,17 @@ final class SagaRoutes {
             String name,
             StepState.Status status,
             int attempts,
+            boolean maySkip,
             @Nullable String problem) {
 
         static Progress of(Map.Entry<String, StepState> step) {
             StepState state = step.getValue();
-            return new Progress(step.getKey(), state.status(), state.attempts(), state.problem());
+            return new Progress(
+                    step.getKey(),
+                    state.status(),
+                    state.attempts(),
+                    state.isParkedBeforeCompensation(),
+                    state.problem());
         }
     }
 
@@ -97,11 +107,18 @@ final class SagaRoutes {
     private static StepView step(Step<?> step) {
         var compensation = step.compensation();
         return new StepView(
-                step.name(), describe(step.action()), compensation == null ? null : describe(compensation.action()));
+                step.name(),
+                step.action() == null && step.waits() ? null : place(step) + step.describe(),
+                compensation == null ? null : describe(compensation.action()));
     }
 
-    private static @Nullable String describe(Step.@Nullable Action<?> action) {
-        return action == null ? null : (action instanceof Step.Call<?> ? "call " : "publish ") + action.label();
+    private static String place(Step<?> step) {
+        String loop = step.flow().loop() == null ? "" : "in " + step.flow().loop() + ": ";
+        return loop + (step.flow().is(StepFlow.Trait.IS_ALTERNATIVE) ? "or else " : "");
+    }
+
+    private static String describe(Step.Action<?> action) {
+        return (action instanceof Step.Call<?> ? "call " : "publish ") + action.label();
     }
 
     private static Page<WaitingSagas.Member> waiting(Call call) throws SQLException {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A working copy of one saga instance, which collects the changes, events and calls of one decision. */
@@ -23,6 +24,7 @@ final class Instance<T> {
     @Nullable
     String reason;
 
+    private final Occurrences<T> occurrences;
     private final String key;
     private final SagaState<T> before;
     private final Map<String, StepState> steps;
@@ -30,7 +32,9 @@ final class Instance<T> {
     private final List<SagaCall> calls = new ArrayList<>();
     private @Nullable T data;
 
-    Instance(String key, @Nullable SagaState<T> state, Instant now, Execution<T> execution) {
+    Instance(
+            Occurrences<T> occurrences, String key, @Nullable SagaState<T> state, Instant now, Execution<T> execution) {
+        this.occurrences = occurrences;
         this.key = key;
         this.now = now;
         this.execution = execution;
@@ -82,12 +86,87 @@ final class Instance<T> {
                 Objects.equals(reason, before.reason()) ? before.steps().getOrDefault(SagaState.END, parked) : parked);
     }
 
+    /** Returns null, or the problem if the function that adds a reply or result to the data has thrown. */
+    @Nullable
+    String addToData(Step<T> step, Object result) {
+        var success = step.success();
+        return success == null ? null : attempt(() -> data(success.update().apply(data(), result)));
+    }
+
+    void attemptOrPark(Step<T> step, Runnable function) {
+        String problem = attempt(function);
+        if (problem != null) {
+            park(step, problem);
+        }
+    }
+
+    void park(Step<T> step, String problem) {
+        set(step, get(step).withProblem(problem).in(StepState.Status.PARKED));
+    }
+
+    boolean hasFailed() {
+        return reason != null && status != SagaStatus.NOT_STARTED;
+    }
+
+    boolean isWaiting() {
+        for (StepState step : steps.values()) {
+            if (step.status().isWaiting()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the pivot may have taken effect, so that the saga can only go forward. */
+    boolean isCommitted() {
+        return occurrences.pivot != null
+                && !hasFailed()
+                && get(occurrences.pivot).isBeyondReturn();
+    }
+
+    /** Returns the steps in order, each as often as it occurs now. */
+    List<Step<T>> steps() {
+        return occurrences.all(steps);
+    }
+
+    List<Step<T>> occurrences(Step<T> defined) {
+        return occurrences.of(defined, steps);
+    }
+
+    Step<T> item(Step<T> defined, String key) {
+        return occurrences.bind(defined, key);
+    }
+
+    /** Returns the sorted names of some stored steps. */
+    List<String> names(Predicate<String> wanted) {
+        var names = new ArrayList<String>();
+        for (String name : steps.keySet()) {
+            if (wanted.test(name)) {
+                names.add(name);
+            }
+        }
+        names.sort(null);
+        return names;
+    }
+
     StepState get(Step<T> step) {
-        return steps.getOrDefault(step.name(), StepState.PENDING);
+        return get(step.name());
+    }
+
+    StepState get(String name) {
+        return steps.getOrDefault(name, StepState.PENDING);
     }
 
     void set(Step<T> step, StepState state) {
-        steps.put(step.name(), state);
+        set(step.name(), state);
+    }
+
+    void set(String name, StepState state) {
+        steps.put(name, state);
+    }
+
+    void forget(String name) {
+        steps.remove(name);
     }
 
     void set(Step<T> step, StepState.Status next) {
@@ -111,12 +190,12 @@ final class Instance<T> {
         }
         Instant timeout = now.plus(Objects.requireNonNullElse(step.timeout(), Duration.ZERO))
                 .plus(action instanceof Step.Call<T> ? execution.callMargin() : Duration.ZERO);
-        StepState sent = get(step).sentUntil(timeout);
+        StepState sent = get(step).sentUntil(step.timeout() == null ? null : timeout);
         switch (action) {
             case null -> {}
             case Step.Publish<T> it -> {
                 publish(it.event().apply(data()));
-                execution.commanded(events.getLast().sequence(), step.name(), sent.round());
+                execution.commanded(events.getLast().sequence(), step.name(), sent.request());
             }
             case Step.Call<T> it -> {
                 Object request = Objects.requireNonNull(

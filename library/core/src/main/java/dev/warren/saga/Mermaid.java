@@ -1,9 +1,12 @@
 package dev.warren.saga;
 
+import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Settings;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws a saga as a Mermaid flowchart: its steps with solid arrows, and the way back with dotted ones. */
@@ -29,19 +32,43 @@ final class Mermaid<T> {
         line(
                 "started([\"%s\"])",
                 label("start " + model.name(), names("on ", model.starts().keySet())));
+        if (!model.updates().isEmpty()) {
+            line(
+                    "updates[\"%s\"] -.- started",
+                    label("update the data", names("on ", model.updates().keySet())));
+        }
         List<String> exits = List.of("started -->");
+        var ofAlternatives = new ArrayList<String>();
+        Step<T> head = null;
         for (int i = 0; i < model.stages().size(); i++) {
             List<Step<T>> stage = model.stages().get(i);
+            Step<T> first = stage.getFirst();
             for (Step<T> step : stage) {
-                line("%s[\"%s\"]", id("step", step), describe(step));
+                line(step.flow().is(Trait.LOOP) ? "%s{\"%s\"}" : "%s[\"%s\"]", id("step", step), describe(step));
                 exits.forEach(exit -> line("%s %s", exit, id("step", step)));
             }
-            exits = stage.stream().map(this::arrowFrom).toList();
+            exits = stage.stream().flatMap(this::arrowsFrom).toList();
             if (stage.size() > 1) {
                 String join = "join" + i;
                 line("%s((all))", join);
                 exits.forEach(exit -> line("%s %s", exit, join));
                 exits = List.of(join + " -->");
+            }
+            ofAlternatives.addAll(exits);
+            if (first.flow().is(Trait.HAS_ALTERNATIVE)) {
+                exits = List.of(id("step", first) + " -->|\"refused or timeout\"|");
+                continue;
+            }
+            exits = List.copyOf(ofAlternatives);
+            ofAlternatives.clear();
+            head = first.flow().is(Trait.LOOP) ? first : head;
+            if (head != null
+                    && (i + 1 == model.stages().size()
+                            || model.stages().get(i + 1).getFirst().flow().loop() == null)) {
+                String loop = id("step", head);
+                exits.forEach(exit -> line("%s %s", exit, loop));
+                exits = List.of(loop + " -->|\"done\"|");
+                head = null;
             }
         }
         line("completed([\"%s\"])", label("completed", published(model.onSuccess())));
@@ -50,17 +77,28 @@ final class Mermaid<T> {
 
     private String describe(Step<T> step) {
         return label(
-                step.name() + (step.condition() == null ? "" : " (conditional)"),
-                step.action() == null ? "wait" : describe(step.action()));
+                step.name() + (step.condition() == null || step.isControl() ? "" : " (conditional)"),
+                step.describe()
+                        + step.flow().reminders().stream()
+                                .map(it -> "<br/>after %s: publish %s"
+                                        .formatted(
+                                                Settings.written(it.after()),
+                                                it.type().getSimpleName()))
+                                .collect(Collectors.joining()));
     }
 
     private String describe(Step.Action<T> action) {
         return (action instanceof Step.Call<T> ? "call " : "publish ") + action.label();
     }
 
-    private String arrowFrom(Step<T> step) {
+    private Stream<String> arrowsFrom(Step<T> step) {
         Class<?> reply = step.completedBy();
-        return id("step", step) + (reply == null ? " -->" : " -->|\"%s\"|".formatted(reply.getSimpleName()));
+        String success = id("step", step) + (reply == null ? " -->" : " -->|\"%s\"|".formatted(reply.getSimpleName()));
+        return step.flow().onTimeout() == null || step.timeout() == null
+                ? Stream.of(success)
+                : Stream.of(
+                        success,
+                        "%s -->|\"timeout %s\"|".formatted(id("step", step), Settings.written(step.timeout())));
     }
 
     private void drawCompensations() {
@@ -89,11 +127,18 @@ final class Mermaid<T> {
 
     private void drawFailures(Step<T> step, String afterRefusal, String afterTimeout) {
         String refusals = step.isCall() ? "refused" : names("", step.failures().keySet());
-        if (!refusals.isEmpty()) {
-            line("%s -.->|\"%s\"| %s", id("step", step), refusals, afterRefusal);
+        if (step.flow().is(Trait.HAS_ALTERNATIVE)) {
+            return;
         }
-        if (step.waits() && step.timeout() != null) {
-            line("%s -.->|\"timeout %s\"| %s", id("step", step), Settings.written(step.timeout()), afterTimeout);
+        boolean isAfterPivot = step.flow().is(Trait.AFTER_PIVOT);
+        if (!refusals.isEmpty()) {
+            line("%s -.->|\"%s\"| %s", id("step", step), refusals, isAfterPivot ? "parked([parked])" : afterRefusal);
+        }
+        if (step.waits() && step.timeout() != null && step.flow().onTimeout() == null) {
+            boolean isRetried = isAfterPivot || step.flow().is(Trait.PIVOT);
+            line(
+                    "%s -.->|\"timeout %s\"| %s",
+                    id("step", step), Settings.written(step.timeout()), isRetried ? id("step", step) : afterTimeout);
         }
     }
 

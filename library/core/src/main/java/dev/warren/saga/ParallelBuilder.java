@@ -17,9 +17,7 @@ public final class ParallelBuilder<T> {
 
     /** Adds a step; see {@link SagaDefinition#step}. */
     public ParallelBuilder<T> step(String name, Consumer<StepBuilder<T>> step) {
-        var builder = new StepBuilder<T>(name);
-        step.accept(builder);
-        steps.add(builder.build());
+        steps.add(StepBuilder.build(name, step));
         return this;
     }
 }

@@ -3,8 +3,10 @@ package dev.warren.saga;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.saga.Execution;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.events.Subjects;
 import dev.warren.saga.SagaInput.CallFailed;
 import dev.warren.saga.SagaInput.CallSucceeded;
 import dev.warren.saga.SagaInput.Cancel;
@@ -16,12 +18,15 @@ import dev.warren.saga.SagaInput.Resume;
 import dev.warren.saga.SagaInput.Retry;
 import dev.warren.saga.SagaInput.Start;
 import dev.warren.saga.SagaInput.TimedOut;
+import dev.warren.saga.Transition.RejectedException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -32,24 +37,25 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     /** The reason of a call's failure that stands for its timeout. */
     public static final String TIMED_OUT = "timed out";
 
-    private interface Change<T> {
-        void apply(Transition<T> transition) throws Transition.RejectedException;
+    private interface Change<V> {
+        void apply(V target) throws RejectedException;
     }
 
     private final SagaModel<T> model;
-    private final List<Step<T>> steps;
-    private final Map<String, Step<T>> stepsByName = new HashMap<>();
-    private final Map<Class<?>, Step<T>> stepsByReply = new HashMap<>();
+    private final Occurrences<T> occurrences;
+    private final Map<Class<?>, List<Step<T>>> stepsByReply = new HashMap<>();
     private final Function<Object, ? extends @Nullable Object> subjects;
 
     /** @param subjects returns the subject of an event */
     public SagaDecider(SagaModel<T> model, Function<Object, ? extends @Nullable Object> subjects) {
         this.model = model;
         this.subjects = subjects;
-        steps = model.steps();
-        for (Step<T> step : steps) {
-            stepsByName.put(step.name(), step);
-            step.replies().forEach(reply -> stepsByReply.put(reply, step));
+        occurrences = new Occurrences<>(model);
+        for (Step<T> step : occurrences.defined()) {
+            step.replies()
+                    .forEach(reply -> stepsByReply
+                            .computeIfAbsent(reply, it -> new ArrayList<>())
+                            .add(step));
         }
     }
 
@@ -58,7 +64,10 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         Function<Object, T> start = model.starts().get(event.getClass());
         if (start != null) {
             T data = Objects.requireNonNull(start.apply(event), "The function of startsOn(…) returned null");
-            return new Start(SagaModel.keyText(model.name(), model.key().apply(data)), data);
+            String key = SagaModel.keyText(model.name(), model.key().apply(data));
+            return stepsByReply.containsKey(event.getClass())
+                    ? new SagaInput.StartedBy(key, data, event)
+                    : new Start(key, data);
         }
         Function<Object, ?> correlation = model.correlations().get(event.getClass());
         String key =
@@ -91,28 +100,46 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
 
     public Decision<SagaState<T>, SagaCall> decide(
             @Nullable SagaState<T> state, SagaInput input, Instant now, Execution<T> execution) {
-        return change(new Instance<>(input.key(), state, now, execution), transition -> {
-            switch (input) {
-                case Start it -> transition.start(model.type().cast(it.data()));
-                case Received it -> receive(transition, it.event());
-                case TimedOut it -> transition.timerExpired(step(it.step()));
-                case CallSucceeded it -> transition.succeeded(step(it.step()), it.result());
-                case CallFailed it -> transition.callFailed(step(it.step()), it, true);
-                case SagaInput.CallAbandoned it ->
-                    transition.callFailed(
-                            step(it.step()),
-                            new CallFailed(it.key(), it.step(), it.attempt(), it.reason(), false),
-                            false);
-                case CompensationSucceeded it -> transition.compensated(step(it.step()), it.round());
-                case CompensationFailed it -> transition.compensationFailed(step(it.step()), it);
-                case Cancel it -> transition.cancel(it.reason());
-                case Retry it when it.step().equals(SagaState.END) -> transition.leaveEnd(false);
-                case Retry it -> transition.retry(step(it.step()));
-                case MarkCompensated it when it.step().equals(SagaState.END) -> transition.leaveEnd(true);
-                case MarkCompensated it -> transition.markCompensated(step(it.step()));
-                case Resume it -> transition.sendQueuedCalls();
+        var saga = new Instance<>(occurrences, input.key(), state, now, execution);
+        return change(saga, transition -> apply(input, transition, new Repairs<>(transition, saga)));
+    }
+
+    private void apply(SagaInput input, Transition<T> transition, Repairs<T> repairs) throws RejectedException {
+        Instance<T> saga = transition.saga();
+        switch (input) {
+            case Start it -> transition.start(model.type().cast(it.data()));
+            case SagaInput.StartedBy it -> {
+                transition.start(model.type().cast(it.data()));
+                receive(transition, it.event());
             }
-        });
+            case Received it -> receive(transition, it.event());
+            case SagaInput.Answered it -> ifCurrent(saga, it.step(), step -> answer(transition, step, it.event()));
+            case TimedOut it -> {
+                String owner = StepNames.ownerOfReminder(it.step());
+                if (owner == null) {
+                    ifCurrent(saga, it.step(), transition::timerExpired);
+                } else {
+                    ifCurrent(saga, owner, step -> new Reminders<>(saga).send(step, it.step()));
+                }
+            }
+            case CallSucceeded it -> ifCurrent(saga, it.step(), step -> transition.succeeded(step, it.result()));
+            case CallFailed it -> ifCurrent(saga, it.step(), step -> transition.callFailed(step, it, true));
+            case SagaInput.CallAbandoned it -> {
+                var failure = new CallFailed(it.key(), it.step(), it.attempt(), it.reason(), false);
+                ifCurrent(saga, it.step(), step -> transition.callFailed(step, failure, false));
+            }
+            case CompensationSucceeded it ->
+                ifCurrent(saga, it.step(), step -> transition.compensations().succeeded(step, it.round()));
+            case CompensationFailed it ->
+                ifCurrent(saga, it.step(), step -> transition.compensations().failed(step, it));
+            case Cancel it -> transition.cancel(it.reason());
+            case Retry it when it.step().equals(SagaState.END) -> repairs.leaveEnd(false);
+            case Retry it -> ifCurrent(saga, it.step(), repairs::retry);
+            case SagaInput.Skip it when it.step().equals(SagaState.END) -> repairs.leaveEnd(true);
+            case SagaInput.Skip it -> ifCurrent(saga, it.step(), repairs::skip);
+            case MarkCompensated it -> ifCurrent(saga, it.step(), repairs::markCompensated);
+            case Resume it -> transition.sendQueuedCalls();
+        }
     }
 
     /** @param timeout of a call that has started late; null if it has not started, and has to wait for a free place */
@@ -122,37 +149,104 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             @Nullable Instant timeout,
             Instant now,
             Execution<T> execution) {
+        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
         return change(
-                new Instance<>(call.key(), state, now, execution),
-                transition -> transition.reschedule(step(call.step()), call, timeout));
+                saga, transition -> ifCurrent(saga, call.step(), step -> transition.reschedule(step, call, timeout)));
     }
 
-    private Decision<SagaState<T>, SagaCall> change(Instance<T> instance, Change<T> change) {
-        var transition = new Transition<>(model, steps, instance);
+    private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {
+        var transition = Transition.of(model, saga);
         try {
             change.apply(transition);
-        } catch (Transition.RejectedException e) {
+        } catch (RejectedException e) {
             return Decision.reject("Saga %s %s".formatted(model.name(), e.getMessage()));
         }
-        transition.advance();
-        return instance.decision();
+        transition.progress().advance();
+        return saga.decision();
+    }
+
+    /** Returns the steps of an instance in order, each as often as it occurs now. */
+    public List<Step<T>> steps(SagaState<?> state) {
+        return occurrences.all(state.steps());
     }
 
     public Step<T> stepNamed(String name) {
-        return Objects.requireNonNull(stepsByName.get(name), name);
+        return Objects.requireNonNull(occurrences.named(name), name);
     }
 
-    /** Returns the step that consumes an event, or null. */
+    /** Returns a step of the definition that consumes an event, or null. */
     public @Nullable Step<T> stepOf(Object event) {
-        return stepsByReply.get(event.getClass());
+        return stepsByReply.containsKey(event.getClass())
+                ? stepsByReply.get(event.getClass()).getFirst()
+                : null;
     }
 
-    private void receive(Transition<T> transition, Object event) throws Transition.RejectedException {
-        Step<T> step = stepsByReply.get(event.getClass());
-        if (step == null) {
-            throw new Transition.RejectedException(
-                    "has no step that consumes " + event.getClass().getName());
+    /** Returns whether only its cause shows which step, item or iteration a reply answers. */
+    public boolean isShared(Class<?> reply) {
+        List<Step<T>> steps = stepsByReply.getOrDefault(reply, List.of());
+        return steps.size() > 1 || (!steps.isEmpty() && steps.getFirst().flow().recurs());
+    }
+
+    /** Returns whether an instance has sent its pivot, so that its steps are retried without limit. */
+    public boolean isCommitted(SagaState<?> state) {
+        return occurrences.pivot != null
+                && state.reason() == null
+                && state.step(occurrences.pivot.name()).isBeyondReturn();
+    }
+
+    private void receive(Transition<T> transition, Object event) throws RejectedException {
+        Class<?> type = event.getClass();
+        Step<T> step = stepOf(event);
+        if (model.updates().containsKey(type)) {
+            transition.update(event);
+        } else if (step == null) {
+            throw new RejectedException("has no step that consumes " + type.getName());
+        } else if (!isShared(type)) {
+            answer(transition, step, event);
+        } else {
+            Instance<T> saga = transition.saga();
+            List<Step<T>> asked = guessSteps(saga, event);
+            if (asked.size() > 1 || !saga.execution.guessesStep()) {
+                throw new RejectedException(
+                        ("cannot tell which step a %s answers. Publish it from the handler of the command, or set its"
+                                        + " correlation_id to the command's message_id")
+                                .formatted(type.getSimpleName()));
+            }
+            for (Step<T> it : asked) {
+                var compensation = it.compensation();
+                if (saga.get(it).isBeingCompensated()
+                        && compensation != null
+                        && type.equals(compensation.confirmedBy())) {
+                    transition.compensations().confirmed(it);
+                } else {
+                    answer(transition, it, event);
+                }
+            }
         }
+    }
+
+    /** Returns the item whose key is a component of the reply, or else the waiting steps that consume it. */
+    private List<Step<T>> guessSteps(Instance<T> saga, Object reply) {
+        var consumers = saga.steps().stream()
+                .filter(it -> it.replies().anyMatch(reply.getClass()::equals))
+                .toList();
+        var values = Stream.ofNullable(reply.getClass().getRecordComponents())
+                .flatMap(Stream::of)
+                .map(it -> String.valueOf(
+                        Subjects.named(reply.getClass(), it.getName()).apply(reply)))
+                .toList();
+        var items = consumers.stream()
+                .filter(it -> it.flow().loop() == null
+                        && values.stream().anyMatch(value -> it.name().endsWith("[" + value + "]")))
+                .toList();
+        return items.isEmpty()
+                ? consumers.stream()
+                        .filter(it -> saga.get(it).status().isWaiting())
+                        .toList()
+                : items;
+    }
+
+    private void answer(Transition<T> transition, Step<T> step, Object event) throws RejectedException {
         Function<Object, String> failure = step.failures().get(event.getClass());
         if (failure != null) {
             var reason = new StringBuilder();
@@ -169,17 +263,26 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                                             problem.lines().findFirst().orElse("")));
         } else if (event.getClass().equals(step.completedBy())) {
             transition.succeeded(step, event);
+        } else if (step.replies().anyMatch(event.getClass()::equals)) {
+            transition.compensations().confirmed(step);
         } else {
-            transition.confirmed(step);
+            throw new RejectedException(
+                    "has no reply %s in step %s".formatted(event.getClass().getName(), step.name()));
         }
     }
 
-    private Step<T> step(String name) throws Transition.RejectedException {
-        Step<T> step = stepsByName.get(name);
+    /** An input for an iteration that has ended is a duplicate, and is ignored. */
+    private void ifCurrent(Instance<T> saga, String name, Change<Step<T>> change) throws RejectedException {
+        Step<T> step = occurrences.named(name);
         if (step == null) {
-            throw new Transition.RejectedException("has no step \"%s\"; its steps are %s"
-                    .formatted(name, steps.stream().map(Step::name).toList()));
+            throw new RejectedException("has no step \"%s\"; its steps are %s"
+                    .formatted(
+                            name, occurrences.defined().stream().map(Step::name).toList()));
         }
-        return step;
+        if (StepNames.suffix(name) == null
+                ? step.flow().loop() == null
+                : !saga.get(name).equals(StepState.PENDING)) {
+            change.apply(step);
+        }
     }
 }

@@ -4,10 +4,15 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.internal.saga.StepFlow;
+import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Decider;
+import dev.warren.messaging.Settings;
 import dev.warren.messaging.events.Subjects;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +26,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +62,7 @@ public final class SagaDefinition<T> {
     private final Map<String, String> renamedSteps = new HashMap<>();
     private final Set<String> removedSteps = new HashSet<>();
     private final NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations = new TreeMap<>();
+    private final Map<Class<?>, BiFunction<T, Object, T>> updates = new LinkedHashMap<>();
     private SagaModel.@Nullable Ending<T> onSuccess;
     private SagaModel.@Nullable Ending<T> onFailure;
     private Duration retention = Rules.DEFAULT_RETENTION;
@@ -91,15 +99,123 @@ public final class SagaDefinition<T> {
         var builder = new ParallelBuilder<T>();
         steps.accept(builder);
         require(!builder.steps.isEmpty(), "has parallel(…) without a step");
-        return with(it -> it.stages.add(List.copyOf(builder.steps)));
+        return then(builder.steps);
     }
 
-    /** Starts an instance when an event arrives, unless an instance with the same key has already started. */
+    private SagaDefinition<T> then(List<Step<T>> stage) {
+        boolean hasPivot = stages.stream().anyMatch(it -> it.getFirst().flow().is(Trait.PIVOT));
+        return with(it -> it.stages.add(stage.stream()
+                .map(step -> hasPivot ? step.with(step.name(), step.flow().with(Trait.AFTER_PIVOT)) : step)
+                .toList()));
+    }
+
+    /**
+     * Adds an alternative to the previous step. It runs only if that was refused, timed out or was skipped. The previous
+     * step is compensated first if it may have taken effect, and again after a late success, even if the saga has
+     * completed.
+     */
+    public SagaDefinition<T> orElse(String name, Consumer<StepBuilder<T>> step) {
+        Step<T> alternative = StepBuilder.build(name, step);
+        Step<T> previous = stages.isEmpty() || stages.getLast().size() > 1
+                ? null
+                : stages.getLast().getFirst();
+        if (previous == null
+                || !previous.waits()
+                || previous.flow().recurs()
+                || previous.flow().onTimeout() != null) {
+            throw invalid("has the alternative %s, which must follow a single step that can be refused or time out"
+                    .formatted(name));
+        }
+        require(
+                alternative.condition() == null,
+                "could skip both %s and its alternative. Remove when(…) from %s".formatted(previous.name(), name));
+        return with(it -> it.stages.set(
+                        stages.size() - 1,
+                        List.of(previous.with(previous.name(), previous.flow().with(Trait.HAS_ALTERNATIVE)))))
+                .then(List.of(alternative.with(name, alternative.flow().with(Trait.IS_ALTERNATIVE))));
+    }
+
+    /**
+     * Adds a step for each item of a list in the data. They run in parallel. If one fails, those that may have taken
+     * effect are compensated.
+     *
+     * @param items at most 200, which must stay in the data until the saga ends
+     * @param key identifies an item in the list, as text of at most 100 characters
+     */
+    @SuppressWarnings("unchecked") // the step's functions are called only with the view of an item
+    public <E> SagaDefinition<T> forEach(
+            String name,
+            Function<? super T, ? extends Collection<? extends E>> items,
+            Function<? super E, ?> key,
+            Consumer<StepBuilder<Each<T, E>>> step) {
+        var each = (Step<T>) StepBuilder.build(name, step);
+        return then(List.of(each.with(name, each.flow().forEach(ItemLists.<T, E>of(name, items, key)))));
+    }
+
+    /** Adds a step that waits for a time. An outage does not extend it, and a cancellation ends it. */
+    public SagaDefinition<T> sleep(String name, Duration time) {
+        Settings.between("The sleep " + name, time, Duration.ofMillis(1), Duration.ofDays(3650));
+        return sleep(name, data -> time);
+    }
+
+    /** Like {@link #sleep(String, Duration)}, for a time that is read from the data when the step begins. */
+    public SagaDefinition<T> sleep(String name, Function<? super T, Duration> time) {
+        return sleep(name, Set.of(), (data, now) -> now.plus(time.apply(data)));
+    }
+
+    /** Adds a step that waits until a time from the data. The time moves if an {@linkplain #updatesOn update} changes it. */
+    public SagaDefinition<T> sleepUntil(String name, Function<? super T, Instant> time) {
+        return sleep(name, Set.of(Trait.WAKES_BY_DATA), (data, now) -> time.apply(data));
+    }
+
+    private SagaDefinition<T> sleep(String name, Set<Trait> traits, BiFunction<T, Instant, Instant> wakes) {
+        return then(List.of(Step.control(name, null, new StepFlow<>(traits, null, wakes, List.of(), null, null))));
+    }
+
+    /**
+     * Repeats steps while a condition holds, which is tested before each iteration. An iteration that has ended is final:
+     * its steps are no longer stored, and are never compensated.
+     *
+     * @param body adds the steps of an iteration to an empty definition; at least one of them must wait
+     */
+    public SagaDefinition<T> repeat(
+            String name, Predicate<? super T> condition, UnaryOperator<SagaDefinition<T>> body) {
+        SagaDefinition<T> empty = new SagaDefinition<>(this.name, type, key);
+        SagaDefinition<T> loop = body.apply(empty);
+        require(
+                loop.with(it -> it.stages.clear()).unchecked().equals(empty.unchecked()),
+                "can have only steps inside the loop %s. Move the other calls out of it".formatted(name));
+        require(
+                loop.unchecked().steps().stream()
+                        .anyMatch(it -> it.waits() || it.flow().wakes() != null),
+                "has the loop %s, in which no step waits. Add a sleep, a reply or a call".formatted(name));
+        var result =
+                then(List.of(Step.control(name, condition, StepFlow.<T>plain().with(Trait.LOOP))));
+        for (List<Step<T>> stage : loop.stages) {
+            result = result.then(stage.stream()
+                    .map(it -> it.with(it.name(), it.flow().in(name)))
+                    .toList());
+        }
+        return result;
+    }
+
+    /**
+     * Changes the data when an event arrives while the instance is running. An event that arrives before the start is kept
+     * for it, and one that arrives after a failure or the end is ignored. If the function throws, the event is retried and
+     * becomes a dead letter.
+     */
+    public <E> SagaDefinition<T> updatesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
+        require(!updates.containsKey(event), "already has updatesOn(%s.class, …)".formatted(event.getSimpleName()));
+        return with(it -> it.updates.put(event, (data, value) -> update.apply(data, event.cast(value))));
+    }
+
+    /** Starts an instance when an event arrives, unless an instance with the same key has already started. A step that only
+     * waits may complete on the same event. */
     public <E> SagaDefinition<T> startsOn(Class<E> event, Function<? super E, ? extends T> data) {
         return with(it -> it.starts.put(event, value -> data.apply(event.cast(value))));
     }
 
-    /** Cancels an instance when an event arrives. An instance that has completed is not affected. */
+    /** Cancels an instance when an event arrives. An instance that has completed, or has sent its pivot, is not affected. */
     public SagaDefinition<T> cancelsOn(Class<?> event) {
         return with(it -> it.cancellations.add(event));
     }
@@ -207,6 +323,7 @@ public final class SagaDefinition<T> {
                 .forEach(event -> require(
                         model.consumed().contains(event) && !starts.containsKey(event),
                         "correlates %s, which is neither a reply nor a cancellation".formatted(event.getName())));
+        new DefinitionRules<>(model).checkComplete();
         return model;
     }
 
@@ -225,7 +342,8 @@ public final class SagaDefinition<T> {
                 person,
                 Map.copyOf(renamedSteps),
                 Set.copyOf(removedSteps),
-                Collections.unmodifiableNavigableMap(dataMigrations));
+                Collections.unmodifiableNavigableMap(dataMigrations),
+                Collections.unmodifiableMap(updates));
     }
 
     private SagaDefinition<T> with(Consumer<SagaDefinition<T>> change) {
@@ -237,28 +355,23 @@ public final class SagaDefinition<T> {
         copy.renamedSteps.putAll(renamedSteps);
         copy.removedSteps.addAll(removedSteps);
         copy.dataMigrations.putAll(dataMigrations);
+        copy.updates.putAll(updates);
         copy.onSuccess = onSuccess;
         copy.onFailure = onFailure;
         copy.retention = retention;
         copy.person = person;
         change.accept(copy);
-        var model = copy.unchecked();
-        var seen = new HashSet<Object>();
-        for (Step<T> step : model.steps()) {
-            require(seen.add(step.name()), "has two steps named " + step.name());
-        }
-        for (Class<?> event : model.consumed()) {
-            require(
-                    seen.add(event),
-                    "uses %s twice, so a duplicate could be taken for the other use. Use two event types"
-                            .formatted(event.getName()));
-        }
+        new DefinitionRules<>(copy.unchecked()).check();
         return copy;
     }
 
     private void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new IllegalArgumentException("Saga %s %s".formatted(name, otherwise));
+            throw invalid(otherwise);
         }
+    }
+
+    private IllegalArgumentException invalid(String problem) {
+        return new IllegalArgumentException("Saga %s %s".formatted(name, problem));
     }
 }

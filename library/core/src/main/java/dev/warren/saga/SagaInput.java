@@ -17,7 +17,13 @@ public sealed interface SagaInput {
     /** A reply has arrived. */
     record Received(String key, Object event) implements SagaInput {}
 
-    /** The timer of a step has expired: its current attempt has timed out, or the delay before a retry is over. */
+    /** An event has arrived that starts the instance unless it has started, and that also completes a step. */
+    record StartedBy(String key, Object data, Object event) implements SagaInput {}
+
+    /** A reply to the command of this step has arrived. Use it if several steps, items or iterations share its class. */
+    record Answered(String key, String step, Object event) implements SagaInput {}
+
+    /** The timer of a step has expired: a timeout, the delay before a retry, a sleep or a reminder. */
     record TimedOut(String key, String step) implements SagaInput {}
 
     /** @param result what the effect returned; it is ignored for an effect without a result */
@@ -40,6 +46,9 @@ public sealed interface SagaInput {
 
     /** An operator sends a waiting step, or its compensation, again. */
     record Retry(String key, String step) implements SagaInput {}
+
+    /** An operator continues without a parked step. */
+    record Skip(String key, String step) implements SagaInput {}
 
     /** An operator has undone a step by other means. */
     record MarkCompensated(String key, String step) implements SagaInput {}

@@ -49,7 +49,7 @@ public record SagaInstance(
             @Nullable String step,
             List<String> actions) {}
 
-    /** @param action {@code RETRY}, {@code CANCEL} or {@code MARK_COMPENSATED} */
+    /** @param action {@code RETRY}, {@code CANCEL}, {@code SKIP} or {@code MARK_COMPENSATED} */
     public record AuditEntry(
             Instant at,
             String action,

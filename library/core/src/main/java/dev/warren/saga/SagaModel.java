@@ -3,6 +3,7 @@ package dev.warren.saga;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.NonRetryableException;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param person returns the subject whose erasure deletes an instance
  * @param renamedSteps the current name of a step, by its former name
  * @param dataMigrations by the version that they produce
+ * @param updates the events that change the data, each with its function
  */
 @API(status = INTERNAL)
 public record SagaModel<T>(
@@ -41,7 +43,41 @@ public record SagaModel<T>(
         Function<? super T, ?> person,
         Map<String, String> renamedSteps,
         Set<String> removedSteps,
-        NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations) {
+        NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
+        Map<Class<?>, BiFunction<T, Object, T>> updates) {
+
+    public SagaModel(
+            String name,
+            Class<T> type,
+            Function<? super T, ?> key,
+            List<List<Step<T>>> stages,
+            Map<Class<?>, Function<Object, T>> starts,
+            Set<Class<?>> cancellations,
+            Map<Class<?>, Function<Object, ?>> correlations,
+            @Nullable Ending<T> onSuccess,
+            @Nullable Ending<T> onFailure,
+            Duration retention,
+            Function<? super T, ?> person,
+            Map<String, String> renamedSteps,
+            Set<String> removedSteps,
+            NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations) {
+        this(
+                name,
+                type,
+                key,
+                stages,
+                starts,
+                cancellations,
+                correlations,
+                onSuccess,
+                onFailure,
+                retention,
+                person,
+                renamedSteps,
+                removedSteps,
+                dataMigrations,
+                Map.of());
+    }
 
     private static final int LONGEST_KEY = 255;
 
@@ -57,8 +93,10 @@ public record SagaModel<T>(
         return Stream.of(
                         starts.keySet().stream(),
                         cancellations.stream(),
+                        updates.keySet().stream(),
                         steps().stream().flatMap(Step::replies))
                 .flatMap(it -> it)
+                .distinct()
                 .toList();
     }
 
@@ -69,7 +107,12 @@ public record SagaModel<T>(
                 .flatMap(it -> it instanceof Step.Publish<T> publish ? Stream.of(publish.type()) : Stream.empty());
         Stream<Class<?>> endings = Stream.concat(Stream.ofNullable(onSuccess), Stream.ofNullable(onFailure))
                 .map(Ending::type);
-        return Stream.concat(ofSteps, endings).distinct().toList();
+        Stream<Class<?>> reminders =
+                steps().stream().flatMap(it -> it.flow().reminders().stream()).map(StepFlow.Reminder::type);
+        return Stream.of(ofSteps, reminders, endings)
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
     }
 
     /** Returns the names of the effects that the saga calls. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The state of one instance of a {@link SagaDefinition}. Immutable.
  *
  * @param data null until the instance has started
- * @param steps by name; a step that has not begun and has no early reply is absent
+ * @param steps by name; a step that has not begun and has no early reply is absent. A step for an item or in a loop
+ *     has the item's key or the iteration in its name, as in {@code charge[3]}
  * @param reason why the instance failed or was cancelled, or null
  * @param ended whether it has ended before, so that its final event was published
  * @param sequence the number of events that it has published
@@ -52,7 +53,8 @@ public record SagaState<T>(
 
     /** Returns the name of the step whose timer expires first. */
     public Optional<String> nextDue() {
-        return waitingIn().stream()
+        return steps.keySet().stream()
+                .sorted()
                 .filter(name -> step(name).due() != null)
                 .min(Comparator.comparing(
                         name -> Objects.requireNonNull(step(name).due())));

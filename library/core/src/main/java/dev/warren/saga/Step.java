@@ -2,6 +2,7 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param action null if the step only waits for an event
  * @param success the event that completes the step, or the result of its call; null if there is neither
  * @param failures the events that fail the step, each with a function that returns the reason
- * @param timeout null if neither the step nor its compensation waits for anything
+ * @param timeout null if neither the step nor its compensation waits, or if it waits without a timeout
  * @param needsNoCompensation whether the definition states that the step leaves nothing to undo
  */
 @API(status = INTERNAL)
@@ -32,7 +33,46 @@ public record Step<T>(
         @Nullable Duration timeout,
         Retries retries,
         @Nullable Compensation<T> compensation,
-        boolean needsNoCompensation) {
+        boolean needsNoCompensation,
+        StepFlow<T> flow) {
+
+    public Step(
+            String name,
+            @Nullable Predicate<? super T> condition,
+            @Nullable Action<T> action,
+            @Nullable Success<T> success,
+            Map<Class<?>, Function<Object, String>> failures,
+            @Nullable Duration timeout,
+            Retries retries,
+            @Nullable Compensation<T> compensation,
+            boolean needsNoCompensation) {
+        this(
+                name,
+                condition,
+                action,
+                success,
+                failures,
+                timeout,
+                retries,
+                compensation,
+                needsNoCompensation,
+                StepFlow.plain());
+    }
+
+    /** Returns a sleep or the head of a loop. */
+    static <T> Step<T> control(String name, @Nullable Predicate<? super T> condition, StepFlow<T> flow) {
+        return new Step<>(
+                Rules.requireName("A step", name),
+                condition,
+                null,
+                null,
+                Map.of(),
+                null,
+                Retries.NONE,
+                null,
+                true,
+                flow);
+    }
 
     /** What a step or a compensation does. */
     public sealed interface Action<T> {
@@ -71,6 +111,42 @@ public record Step<T>(
         return action instanceof Call<T>;
     }
 
+    /** Returns whether it is a sleep or the head of a loop, which have no participant. */
+    public boolean isControl() {
+        return flow.wakes() != null || flow.is(StepFlow.Trait.LOOP);
+    }
+
+    public boolean onlyCompensates() {
+        return action == null && success == null && compensation != null;
+    }
+
+    /** Returns what the step does, for a diagram. */
+    public String describe() {
+        if (isControl()) {
+            return flow.wakes() != null ? "sleep" : "repeat";
+        }
+        String does = action == null
+                ? onlyCompensates() ? "only compensates" : "wait"
+                : (isCall() ? "call " : "publish ") + action.label();
+        return does
+                + (flow.items() == null ? "" : " for each item")
+                + (flow.is(StepFlow.Trait.PIVOT) ? " (pivot)" : "");
+    }
+
+    Step<T> with(String newName, StepFlow<T> newFlow) {
+        return new Step<>(
+                newName,
+                condition,
+                action,
+                success,
+                failures,
+                timeout,
+                retries,
+                compensation,
+                needsNoCompensation,
+                newFlow);
+    }
+
     /** Returns whether the step waits for a reply or for the end of a call. */
     public boolean waits() {
         return isCall() || success != null;
@@ -104,6 +180,15 @@ public record Step<T>(
                         compensation.confirmedBy(),
                         compensation.retries().limit(most));
         return new Step<>(
-                name, condition, action, success, failures, timeout, retries.limit(most), limited, needsNoCompensation);
+                name,
+                condition,
+                action,
+                success,
+                failures,
+                timeout,
+                retries.limit(most),
+                limited,
+                needsNoCompensation,
+                flow);
     }
 }

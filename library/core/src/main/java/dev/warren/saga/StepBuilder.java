@@ -2,22 +2,28 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes one step of a saga; see {@link SagaDefinition#step}. A step publishes an event, calls an {@link Effect}, or
- * only waits for an event. The functions must be pure, because Warren may call them more than once. Not thread-safe.
+ * Describes one step of a saga; see {@link SagaDefinition#step}. A step publishes an event, calls an {@link Effect},
+ * only waits for an event, or only has a compensation. The functions must be pure, because Warren may call them more than once. Not thread-safe.
  *
  * @param <T> the saga's data
  */
@@ -41,6 +47,10 @@ public final class StepBuilder<T> {
     private @Nullable Class<?> confirmation;
     private @Nullable Retries compensationRetries;
     private boolean needsNoCompensation;
+    private boolean waitsForever;
+    private boolean isPivot;
+    private @Nullable UnaryOperator<T> onTimeout;
+    private final List<StepFlow.Reminder<T>> reminders = new ArrayList<>();
 
     StepBuilder(String name) {
         this.name = Rules.requireName("A step", name);
@@ -115,6 +125,44 @@ public final class StepBuilder<T> {
         return this;
     }
 
+    /** Waits for the step's event for as long as it takes. Only a cancellation ends the wait otherwise. */
+    public StepBuilder<T> noTimeout() {
+        waitsForever = true;
+        return this;
+    }
+
+    /**
+     * Continues with the next step when the last attempt has timed out, instead of failing the saga. The step is
+     * compensated if it has a compensation, and a later reply does not change the data.
+     *
+     * @param update records the timeout in the data
+     */
+    public StepBuilder<T> continuesOnTimeout(UnaryOperator<T> update) {
+        onTimeout = once(onTimeout, update, "continuesOnTimeout(…)");
+        return this;
+    }
+
+    /**
+     * Publishes an event once if the step is still waiting. Call it for each reminder or escalation.
+     *
+     * @param after counted from the step's first attempt; from 1 ms to 3650 days
+     */
+    public <E> StepBuilder<T> remind(Duration after, Class<E> type, Function<? super T, ? extends E> event) {
+        Settings.between("A reminder of step " + name, after, Duration.ofMillis(1), LONGEST_TIMEOUT);
+        reminders.add(new StepFlow.Reminder<>(after, type, event));
+        return this;
+    }
+
+    /**
+     * Makes this step the point of no return. It is retried until it succeeds or is refused, and the saga cannot be
+     * cancelled once it is sent. A refusal compensates the earlier steps. After a success, each later step is retried
+     * without limit, and its refusal parks the instance.
+     */
+    public StepBuilder<T> pivot() {
+        isPivot = true;
+        return this;
+    }
+
     /**
      * Sets how often the step is repeated after a timeout or an exception. By default, an event is published once, and
      * a call is retried twice, after 1 second each. An exception that is {@linkplain Retries#except excluded} is not
@@ -163,9 +211,27 @@ public final class StepBuilder<T> {
         return Objects.requireNonNull(next, what);
     }
 
-    Step<T> build() {
+    static <T> Step<T> build(String name, Consumer<StepBuilder<T>> description) {
+        var builder = new StepBuilder<T>(name);
+        description.accept(builder);
+        return builder.build();
+    }
+
+    private Step<T> build() {
         boolean isCall = action instanceof Step.Call<T>;
-        require(action != null || reply != null, "does nothing. Add publish(…), call(…) or completesOn(…)");
+        require(
+                action != null || reply != null || compensation != null,
+                "does nothing. Add publish(…), call(…) or completesOn(…)");
+        require(
+                !isPivot || (compensation == null && onTimeout == null),
+                "is a pivot, so it is neither compensated nor given up");
+        require(
+                !isPivot || isCall || reply != null,
+                "is a pivot, so the saga must learn its outcome. Add completesOn(…)");
+        require(reminders.isEmpty() || reply != null, "has a reminder, but waits for no event. Add completesOn(…)");
+        require(
+                onTimeout == null || ((isCall || reply != null) && !waitsForever),
+                "has continuesOnTimeout(…), but cannot time out");
         require(
                 !isCall || (reply == null && failures.isEmpty()),
                 "calls an effect, so it ends when the call does. Wait for the event in the next step");
@@ -186,8 +252,12 @@ public final class StepBuilder<T> {
                 compensationRetries == null || undoWaits,
                 "has no compensation to retry. Retries need an effect, or an event with compensatedOn(…)");
         require(
-                timeout != null || !(isCall || reply != null || undoWaits),
-                "could wait forever. Add a timeout, such as timeout(Duration.ofMinutes(5))");
+                !waitsForever || (timeout == null && reply != null && retries == null && !undoWaits),
+                "has noTimeout(), which needs completesOn(…), and excludes a timeout, retries and a compensation that waits");
+        require(
+                timeout != null || waitsForever || !(isCall || reply != null || undoWaits),
+                "could wait forever. Add a timeout, such as timeout(Duration.ofMinutes(5))"
+                        + (isCall || undoWaits ? "" : ", or noTimeout()"));
         return new Step<>(
                 name,
                 condition,
@@ -197,7 +267,14 @@ public final class StepBuilder<T> {
                 timeout,
                 Objects.requireNonNullElse(retries, isCall ? CALL_RETRIES : Retries.NONE),
                 undo,
-                needsNoCompensation || (action == null && undo == null));
+                needsNoCompensation || (action == null && undo == null),
+                new StepFlow<>(
+                        isPivot ? Set.of(StepFlow.Trait.PIVOT) : Set.of(),
+                        onTimeout,
+                        null,
+                        List.copyOf(reminders),
+                        null,
+                        null));
     }
 
     private void require(boolean holds, String otherwise) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts how often the step's action was sent
  * @param succeeded whether its success is known
  * @param round how often its compensation was begun; a late success begins another round
- * @param compensations how often its compensation was sent in this round
+ * @param compensations how often its compensation was sent in this round; for a step after the pivot, how often it was refused
  * @param sent whether an attempt is waiting for its answer; if not, {@code due} is the time of the next attempt
  * @param due when the current attempt times out or the next one begins; null if the step is not waiting, or if
  *     its call waits for a free place
@@ -45,10 +45,10 @@ public record StepState(
         /** The step may have taken effect, and waits for the compensation of later steps. */
         TO_COMPENSATE,
         COMPENSATING,
-        /** A function of the step has thrown, or its compensation has no retries left. */
+        /** A function of the step has thrown, it was refused after the pivot, or its compensation has no retries left. */
         PARKED,
         COMPENSATED,
-        /** The saga failed, and the step has no compensation. */
+        /** The saga failed or gave the step up, and the step has no compensation. */
         NOT_COMPENSATED;
 
         /** Returns whether the saga is waiting in this step. */
@@ -70,6 +70,37 @@ public record StepState(
     /** Returns whether the step itself is parked, and not its compensation. */
     public boolean isParkedBeforeCompensation() {
         return status == Status.PARKED && round == 0;
+    }
+
+    /** Returns the number of the step's current request: the round of a compensation, or else 0 or less. */
+    @API(status = API.Status.INTERNAL)
+    public int request() {
+        return round > 0 ? round : -compensations;
+    }
+
+    /** Returns whether the step has failed, or is or was to be compensated. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isGivenUp() {
+        return round > 0 || status == Status.FAILED || status == Status.TO_COMPENSATE;
+    }
+
+    /** For a pivot: whether it may have taken effect, or the saga has passed it. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isBeyondReturn() {
+        return !isGivenUp() && (attempts > 0 || status == Status.COMPLETED || status == Status.SKIPPED);
+    }
+
+    boolean awaitsAnswer() {
+        return status == Status.RUNNING || (isParkedBeforeCompensation() && attempts > 0);
+    }
+
+    boolean isBeingCompensated() {
+        return status == Status.COMPENSATING || (status == Status.PARKED && round > 0);
+    }
+
+    /** The next attempt is a new request, because the participant would skip a repetition of the refused one. */
+    StepState refusedOnceMore() {
+        return new StepState(status, attempts, succeeded, round, compensations + 1, sent, due, reply, problem);
     }
 
     /** Takes back an attempt whose call did not start. */

@@ -256,7 +256,8 @@ class SagaRulesTest {
     @Test
     void a_definition_that_could_wait_forever_or_is_ambiguous_is_refused() {
         assertThatThrownBy(() -> saga().step("room", s -> s.completesOn(RoomReserved.class)))
-                .hasMessage("Step room could wait forever. Add a timeout, such as timeout(Duration.ofMinutes(5))");
+                .hasMessageStartingWith(
+                        "Step room could wait forever. Add a timeout, such as timeout(Duration.ofMinutes(5))");
         assertThatThrownBy(() -> saga().step("pay", s -> s.call(CHARGE, t -> t)))
                 .hasMessageContaining("wait forever");
         assertThatThrownBy(() -> saga().step(
@@ -266,7 +267,9 @@ class SagaRulesTest {
         assertThatThrownBy(() -> saga().step("nothing", s -> {})).hasMessageContaining("does nothing");
         assertThatThrownBy(() -> TRIP.step("room", s -> s.call(CHARGE, t -> t).timeout(ofMinutes(1))))
                 .hasMessage("Saga trip has two steps named room");
-        assertThatThrownBy(() -> TRIP.step("again", SagaRulesTest::room)).hasMessageContaining("RoomReserved twice");
+        assertThatThrownBy(() -> TRIP.step(
+                        "again", s -> s.completesOn(RoomReserved.class).timeout(ofMinutes(1))))
+                .hasMessageContaining("RoomReserved twice");
         assertThatThrownBy(() -> saga().step("a b", SagaRulesTest::room)).hasMessageContaining("\"a b\"");
         assertThatThrownBy(() -> saga().decider()).hasMessageContaining("has no steps");
         assertThatThrownBy(() -> TRIP.renamedStep("hotel", "bed").decider())

@@ -1,12 +1,18 @@
 package dev.warren.micronaut;
 
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.StepBuilder;
 import io.micronaut.aop.Around;
 import io.micronaut.aop.InterceptorBean;
 import io.micronaut.aop.MethodInterceptor;
 import io.micronaut.aop.MethodInvocationContext;
+import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Prototype;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.annotation.Introspected;
@@ -31,6 +37,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import kotlin.Unit;
 import kotlin.coroutines.Continuation;
 import kotlin.coroutines.CoroutineContext;
@@ -133,6 +140,50 @@ class Features implements WarrenCustomizer {
     @Prototype
     @Requires(property = "micronaut.application.name", value = "features")
     static class Derived extends Base<Inherited> {}
+
+    @Event("feature.pick.v1")
+    record Pick(String id, String item) {}
+
+    @Event("feature.picked.v1")
+    record Picked(String id) {}
+
+    @Event("feature.added.v1")
+    record Added(String id, String item) {}
+
+    record Basket(String id, List<String> items) {}
+
+    /** Its listener is the participant of a list, of alternatives, of a loop and of a pivot. */
+    // spotless:off
+    static final SagaDefinition<Basket> BASKET = SagaDefinition.of("basket", Basket.class, Basket::id)
+            .updatesOn(Added.class, (it, added) -> new Basket(it.id(), List.of("pen", added.item())))
+            .repeat("filling", it -> it.items().isEmpty(), body -> body.sleep("pause", ofMillis(50)))
+            .forEach("item", Basket::items, it -> it, s -> pick(s, it -> new Pick(it.data().id(), it.item())))
+            .step("box", s -> pick(s, it -> new Pick(it.id(), "ignored")).timeout(ofMillis(300))
+                    .remind(ofMillis(1), Echoed.class, it -> new Echoed(it.id() + " reminder")))
+            .orElse("bag", s -> pick(s, it -> new Pick(it.id(), "bag")))
+            .step("seal", s -> pick(s, it -> new Pick(it.id(), "seal")).pivot());
+    // spotless:on
+
+    private static <T> StepBuilder<T> pick(StepBuilder<T> step, Function<T, Pick> command) {
+        return step.publish(Pick.class, command).completesOn(Picked.class).timeout(ofMinutes(5));
+    }
+
+    @WarrenListener
+    public void on(Pick event) {
+        if (!event.item().equals("ignored")) {
+            note(event.id() + " " + event.item());
+            warren.publish(new Picked(event.id()));
+        }
+    }
+
+    @Factory
+    @Requires(property = "micronaut.application.name", value = "features")
+    static class SagaBeans {
+        @Singleton
+        SagaDefinition<Basket> basket() {
+            return BASKET;
+        }
+    }
 
     final List<String> seen = new CopyOnWriteArrayList<>();
     private final AtomicInteger repeats = new AtomicInteger();

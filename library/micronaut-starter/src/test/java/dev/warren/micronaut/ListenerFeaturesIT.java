@@ -186,6 +186,15 @@ class ListenerFeaturesIT {
     }
 
     @Test
+    void listeners_take_part_in_a_saga_with_each_construct() throws Exception {
+        features.inTransaction(
+                () -> features.warren.startSaga(Features.BASKET, new Features.Basket("basket", List.of())));
+        publish(new Features.Added("basket", "ink"));
+
+        awaitNotes("basket", "basket pen", "basket ink", "basket reminder", "basket bag", "basket seal");
+    }
+
+    @Test
     void advice_that_swallows() throws Exception {
         publish(new Features.Swallowed("swallowed"));
 

@@ -31,6 +31,7 @@ final class ReplyMatching {
             known.putAll(components(command));
             step.replies()
                     .filter(it -> it.isRecord() && it.getRecordComponents().length > 0)
+                    .filter(it -> !saga.starts().containsKey(it))
                     .filter(it -> !saga.correlations().containsKey(it)
                             && given.stream().noneMatch(it::isInstance))
                     .forEach(reply -> fault(reply, known, key, command).ifPresent(fault -> {

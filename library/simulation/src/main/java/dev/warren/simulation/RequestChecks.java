@@ -1,5 +1,7 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
+import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
@@ -21,30 +23,28 @@ final class RequestChecks<T> {
     private static final Duration INBOX_RETENTION = Duration.ofDays(30);
 
     private final SagaModel<T> model;
-    private final List<Step<T>> steps;
-    private final List<StepAnswers> answers;
+    final InstanceSteps<T> instance;
     private final DataChecks json;
     private final Set<String> accepted;
     private final Set<List<?>> checked = new HashSet<>();
 
     /** @param accepted the steps whose requests are not checked */
-    RequestChecks(SagaModel<T> model, List<StepAnswers> answers, DataChecks json, Set<String> accepted) {
+    RequestChecks(SagaModel<T> model, InstanceSteps<T> instance, DataChecks json, Set<String> accepted) {
         this.model = model;
-        this.steps = model.steps();
-        this.answers = answers;
+        this.instance = instance;
         this.json = json;
         this.accepted = accepted;
     }
 
     /** Checks what a decision has sent. */
-    void check(SagaState<T> before, SagaState<T> after) {
+    void check(SagaState<T> before, SagaState<T> after, List<Step<T>> steps) {
         T data = after.data();
         for (Step<T> step : steps) {
             StepState now = after.step(step.name());
             StepState earlier = before.step(step.name());
             boolean isCompensated = now.round() > earlier.round() && step.compensation() != null;
             boolean isSent = now.attempts() > 0 && earlier.attempts() == 0 && step.action() != null;
-            if (data == null || !(isCompensated || isSent) || accepted.contains(step.name())) {
+            if (data == null || !(isCompensated || isSent) || accepted.contains(StepNames.base(step.name()))) {
                 continue;
             }
             var unanswered = steps.stream()
@@ -62,7 +62,7 @@ final class RequestChecks<T> {
                 unanswered.forEach(other -> requireNoMissingValue(step, other, data));
             }
             if (isSent) {
-                requireNotRepeated(step, after, data);
+                requireNotRepeated(step, steps.subList(0, steps.indexOf(step)), after, data);
                 unanswered.forEach(other -> requireEqualRetries(step, other, data));
             }
         }
@@ -86,12 +86,13 @@ final class RequestChecks<T> {
         return json.split(":null", -1).length;
     }
 
-    private void requireNotRepeated(Step<T> step, SagaState<T> state, T data) {
+    private void requireNotRepeated(Step<T> step, List<Step<T>> earlierSteps, SagaState<T> state, T data) {
         var action = Objects.requireNonNull(step.action());
-        for (Step<T> earlier : steps.subList(0, steps.indexOf(step))) {
+        for (Step<T> earlier : earlierSteps) {
             if (step.compensation() != null
                     && earlier.compensation() != null
                     && state.step(earlier.name()).attempts() > 0
+                    && !state.step(earlier.name()).isGivenUp()
                     && earlier.action() != null
                     && earlier.action().label().equals(action.label())
                     && json.json(create(action, data)).equals(json.json(create(earlier.action(), data)))) {
@@ -101,11 +102,7 @@ final class RequestChecks<T> {
                                 .formatted(step.name(), action.label(), earlier.name()));
             }
         }
-        Duration span = Duration.ZERO;
-        for (int attempt = 1; step.retries().delayAfter(attempt).isPresent(); attempt++) {
-            span = span.plus(Objects.requireNonNull(step.timeout()))
-                    .plus(step.retries().delayAfter(attempt).orElseThrow());
-        }
+        Duration span = untilLastAttempt(defined(step));
         if (!step.isCall() && span.compareTo(INBOX_RETENTION) > 0) {
             throw finding(
                     step,
@@ -114,11 +111,22 @@ final class RequestChecks<T> {
         }
     }
 
+    static Duration untilLastAttempt(Step<?> step) {
+        Duration span = Duration.ZERO;
+        Retries retries = step.retries().limit(Integer.MAX_VALUE);
+        for (int attempt = 1; retries.delayAfter(attempt).isPresent(); attempt++) {
+            span = span.plus(Objects.requireNonNull(step.timeout()))
+                    .plus(retries.delayAfter(attempt).orElseThrow());
+        }
+        return span;
+    }
+
     private void requireEqualRetries(Step<T> step, Step<T> unanswered, T data) {
         var action = Objects.requireNonNull(step.action());
         if (step.equals(unanswered)
-                || step.retries().delayAfter(1).isEmpty()
-                || model.stages().stream().noneMatch(it -> it.contains(step) && it.contains(unanswered))) {
+                || defined(step).retries().delayAfter(1).isEmpty()
+                || model.stages().stream()
+                        .noneMatch(it -> it.contains(defined(step)) && it.contains(defined(unanswered)))) {
             return;
         }
         String first = request(action, data);
@@ -132,14 +140,25 @@ final class RequestChecks<T> {
         }
     }
 
+    /** The search runs a copy with fewer retries. */
+    private Step<T> defined(Step<T> step) {
+        return model.steps().stream()
+                .filter(it -> it.name().equals(StepNames.base(step.name())))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns the requests that an action would create after each success of a step. */
     private List<String> requestsAfter(Step<T> step, Step.Action<T> action, T data) {
         var requests = new ArrayList<String>();
         String before = json.json(data);
-        for (SagaInput success : answers.get(steps.indexOf(step)).successes()) {
-            Object reply = success instanceof SagaInput.Received it
-                    ? it.event()
-                    : ((SagaInput.CallSucceeded) success).result();
+        for (SagaInput success : instance.answers(step).successes()) {
+            Object reply = switch (success) {
+                case SagaInput.Received it -> it.event();
+                case SagaInput.Answered it -> it.event();
+                case SagaInput.StartedBy it -> it.event();
+                default -> ((SagaInput.CallSucceeded) success).result();
+            };
             try {
                 Optional.ofNullable(request(
                                 action,
@@ -173,6 +192,7 @@ final class RequestChecks<T> {
     }
 
     private static Finding finding(Step<?> step, String fault) {
-        return new Finding("%s; or, if this is intended, call acceptRequests(\"%s\")".formatted(fault, step.name()));
+        return new Finding(
+                "%s; or, if this is intended, call accept(\"%s\")".formatted(fault, StepNames.base(step.name())));
     }
 }

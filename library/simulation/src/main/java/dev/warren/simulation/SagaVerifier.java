@@ -4,6 +4,8 @@ import static dev.warren.simulation.Verification.requireAtLeast;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.EventCodec;
+import dev.warren.internal.saga.StepFlow;
+import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDefinition;
@@ -11,6 +13,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,11 +69,12 @@ public final class SagaVerifier<T> {
     private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants = new ArrayList<>();
     private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants = new ArrayList<>();
     private UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation = UnaryOperator.identity();
-    private final Set<String> acceptedRequests = new HashSet<>();
+    private final Set<String> accepted = new HashSet<>();
     private EventCodec codec = SagaDeciders.defaultCodec();
     private boolean isCancelled;
     private int operatorActions;
     private int retries = 1;
+    private int iterations = 3;
     private int faultySteps;
     private int maxStates = Explorer.DEFAULT_MAX_STATES;
 
@@ -78,7 +82,7 @@ public final class SagaVerifier<T> {
         this.saga = saga;
         model = saga.model();
         start = (SagaInput.Start) saga.start(sample);
-        faultySteps = model.steps().size() <= SMALL_SAGA ? SMALL_SAGA : 2;
+        faultySteps = model.steps().size() <= SMALL_SAGA && !has(it -> it.flow().items() != null) ? SMALL_SAGA : 2;
     }
 
     /** Verifies a saga with the default bounds; see {@link #verify()}. */
@@ -108,12 +112,14 @@ public final class SagaVerifier<T> {
     }
 
     /**
-     * Sets sample replies or cancellation events. Several of one class are alternatives, and each is explored. For any
+     * Sets sample replies, updates or cancellation events. Several of one class are alternatives, and each is explored. For any
      * other class, the verifier creates a record with the saga's key as its subject.
      */
     public SagaVerifier<T> replies(Object... events) {
         for (Object event : events) {
-            if (!model.consumed().contains(event.getClass()) || model.starts().containsKey(event.getClass())) {
+            if (!model.consumed().contains(event.getClass())
+                    || (model.starts().containsKey(event.getClass())
+                            && !has(it -> event.getClass().equals(it.completedBy())))) {
                 throw new IllegalArgumentException("%s is neither a reply nor a cancellation of saga %s"
                         .formatted(event.getClass().getName(), saga.name()));
             }
@@ -150,11 +156,11 @@ public final class SagaVerifier<T> {
     }
 
     /**
-     * Accepts what the requests of a step contain: a compensation whose receiver copes without the reply's values, or a
-     * command that is meant to be repeated.
+     * Accepts what the verifier can only suspect about a step or loop: a compensation that lacks the values of a reply, a
+     * repeated command, data that grows, or a loop without an end.
      */
-    public SagaVerifier<T> acceptRequests(String step) {
-        acceptedRequests.add(step(step).name());
+    public SagaVerifier<T> accept(String step) {
+        accepted.add(step(step).name());
         return this;
     }
 
@@ -191,6 +197,12 @@ public final class SagaVerifier<T> {
         return this;
     }
 
+    /** Sets how many iterations of each loop are explored. The default is 3. */
+    public SagaVerifier<T> iterations(int most) {
+        iterations = requireAtLeast(1, most, "iterations");
+        return this;
+    }
+
     /** Sets the number of states at which the verifier gives up and fails. The default is 1,000,000. */
     public SagaVerifier<T> maxStates(int most) {
         maxStates = requireAtLeast(1, most, "maxStates");
@@ -217,24 +229,32 @@ public final class SagaVerifier<T> {
         if (isCancelled) {
             cancellations.add(new SagaInput.Cancel(start.key(), "cancelled"));
         }
-        var answers = model.steps().stream().map(samples::answers).toList();
+        var instance = new InstanceSteps<>(decider, samples, earlySteps);
+        model.steps().forEach(samples::answers);
         ReplyMatching.check(model, model.type().cast(start.data()), start.key(), replies);
+        model.steps().forEach(this::requireRemindersInTime);
         var data = new DataChecks(codec);
-        var requests = new RequestChecks<>(model, answers, data, acceptedRequests);
+        var loops = new LoopChecks<>(model, data);
+        var requests = new RequestChecks<>(model, instance, data, accepted);
         var checks = new StepsChecks<>(model, invariants, endInvariants);
         var space = new StepsSpace<>(
                 saga,
-                new StepsSpace.Bounds(retries, faultySteps, operatorActions, earlySteps),
-                new StepsSpace.Inputs(start, cancellations, answers),
-                new StepsDecisions<>(model, mutation.apply(decider), data, requests),
+                new StepsSpace.Bounds(retries, faultySteps, operatorActions, iterations),
+                new StepsSpace.Inputs(start, cancellations, samples.inputs(model.updates().keySet().stream())),
+                new StepsDecisions<>(model, mutation.apply(decider), data, requests, loops),
                 checks);
         var bounds = bounds(!cancellations.isEmpty());
-        var found = new Explorer<>("Saga " + saga.name(), space, bounds, ASSUMPTIONS)
+        var assumptions = assumptions();
+        var found = new Explorer<>("Saga " + saga.name(), space, bounds, assumptions)
                 .explore(maxStates, "lower faultySteps(…) or retries(…). The saga's functions must also be pure.");
         requireCompensations();
+        loops.check(!cancellations.isEmpty(), accepted);
+        if (!loops.hasCompleted()) {
+            bounds.add("The saga never completed within these bounds.");
+        }
         checks.neverRun().forEach(step -> bounds.add("Step %s never ran with these samples.".formatted(step)));
         var result = new Verification(
-                found.name(), found.states(), found.transitions(), found.statesAtBound(), bounds, ASSUMPTIONS);
+                found.name(), found.states(), found.transitions(), found.statesAtBound(), bounds, assumptions);
         System.out.println(result);
         return result;
     }
@@ -242,23 +262,73 @@ public final class SagaVerifier<T> {
     /** The search finds a missing compensation only if the step runs with these samples and something fails later. */
     private void requireCompensations() {
         for (Step<T> step : model.steps()) {
-            if (step.compensation() == null && !step.needsNoCompensation()) {
+            boolean isFinal = (step.flow().is(Trait.PIVOT) || step.flow().is(Trait.AFTER_PIVOT))
+                    && !step.flow().mayBeGivenUp();
+            if (step.compensation() == null && !step.needsNoCompensation() && !isFinal) {
                 throw new AssertionError("Saga %s has a fault. Step %s has no compensation. %s."
                         .formatted(saga.name(), step.name(), StepsChecks.ADD_COMPENSATION));
             }
         }
     }
 
+    private void requireRemindersInTime(Step<T> step) {
+        Duration timeout = step.timeout();
+        boolean isEndless = (step.flow().is(Trait.PIVOT) || step.flow().is(Trait.AFTER_PIVOT))
+                && !step.flow().mayBeGivenUp();
+        for (var reminder : timeout == null || isEndless
+                ? List.<StepFlow.Reminder<T>>of()
+                : step.flow().reminders()) {
+            if (reminder.after().compareTo(RequestChecks.untilLastAttempt(step).plus(timeout)) >= 0) {
+                throw new AssertionError(
+                        "Saga %s has a fault. Step %s times out before it sends %s. Remind sooner, or wait longer."
+                                .formatted(
+                                        saga.name(),
+                                        step.name(),
+                                        reminder.type().getSimpleName()));
+            }
+        }
+    }
+
+    private boolean has(Predicate<Step<T>> construct) {
+        return model.steps().stream().anyMatch(construct);
+    }
+
+    private List<String> assumptions() {
+        var all = new ArrayList<>(ASSUMPTIONS);
+        if (has(it -> it.flow().is(Trait.PIVOT))) {
+            all.add(
+                    "From the pivot on, a participant refuses only if no attempt has taken effect, and then none does.");
+        }
+        if (has(it -> it.waits() && it.timeout() == null)) {
+            all.add("The event for a step with noTimeout() does arrive.");
+        }
+        return all;
+    }
+
     private List<String> bounds(boolean hasCancellation) {
         int steps = model.steps().size();
-        return new ArrayList<>(List.of(
+        var bounds = new ArrayList<>(List.of(
                 "One instance, with the given sample data. Timers expire in any order.",
                 "Retries of each step and compensation: at most %s.".formatted(retries),
                 "Steps that time out, throw or fail to compensate in one run: %s of %s."
-                        .formatted(faultySteps >= steps ? "all" : "any " + faultySteps, steps),
+                        .formatted(
+                                faultySteps >= steps && !has(it -> it.flow().items() != null)
+                                        ? "all"
+                                        : "any " + faultySteps,
+                                steps),
                 "For each step, one duplicate that the saga does not ignore, and two unanswered compensations.",
                 "Cancellation: %s. Operator actions: at most %s."
                         .formatted(hasCancellation ? "at any time" : "never", operatorActions)));
+        if (has(it -> it.flow().items() != null)) {
+            bounds.add("Lists: the items of the samples. Each item counts as a step.");
+        }
+        if (has(it -> it.flow().is(Trait.LOOP))) {
+            bounds.add("Iterations of each loop: at most %s. Faulty steps are counted in each.".formatted(iterations));
+        }
+        if (!model.updates().isEmpty()) {
+            bounds.add("Updates: one of each class, at any time.");
+        }
+        return bounds;
     }
 
     private Step<T> step(String name) {

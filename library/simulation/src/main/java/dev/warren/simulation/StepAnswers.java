@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
@@ -17,9 +18,19 @@ record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<Sag
         StepAnswers answers(Step<?> step) {
             var compensation = step.compensation();
             return new StepAnswers(
-                    step.isCall() ? results(step) : inputs(Stream.ofNullable(step.completedBy())),
-                    inputs(step.failures().keySet().stream()),
+                    step.isCall() ? results(step) : replies(step, Stream.ofNullable(step.completedBy())),
+                    replies(step, step.failures().keySet().stream()),
                     inputs(Stream.ofNullable(compensation == null ? null : compensation.confirmedBy())));
+        }
+
+        /** A service learns from its cause which step a shared reply answers. */
+        private List<SagaInput> replies(Step<?> step, Stream<Class<?>> events) {
+            return inputs(events).stream()
+                    .map(input -> input instanceof SagaInput.Received it
+                                    && decider.isShared(it.event().getClass())
+                            ? new SagaInput.Answered(it.key(), step.name(), it.event())
+                            : input)
+                    .toList();
         }
 
         List<SagaInput> inputs(Stream<Class<?>> events) {
@@ -61,7 +72,8 @@ record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<Sag
 
         private List<SagaInput> results(Step<?> step) {
             var success = step.success();
-            List<Object> values = success == null ? List.of(true) : results(step.name(), success.type());
+            List<Object> values =
+                    success == null ? List.of(true) : results(StepNames.base(step.name()), success.type());
             return values.stream()
                     .<SagaInput>map(it -> new SagaInput.CallSucceeded(start.key(), step.name(), it))
                     .toList();

@@ -11,6 +11,7 @@ import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.REFUSED;
 import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
 
+import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
@@ -33,7 +34,8 @@ record StepMoves<T>(
         boolean mayBeFaulty,
         List<Move<StepsWorld<T>>> moves) {
 
-    void addAll() {
+    /** @param retries how often a step is repeated that could be without limit */
+    void addAll(int retries) {
         StepParticipant participant = participant();
         int previous = -1;
         for (int attempt : participant.open()) {
@@ -44,12 +46,21 @@ record StepMoves<T>(
         }
         addCompensationAnswers(participant.undo());
         addCompensationAnswers(participant.earlierUndo());
-        addTimer();
+        addTimer(retries);
         if (!participant.is(DUPLICATED)) {
             addDuplicates(SUCCEEDED, step.isCall() ? List.of() : answers.successes());
-            addDuplicates(REFUSED, answers.refusals());
-            addDuplicates(CONFIRMED, answers.confirmations());
+            addDuplicates(REFUSED, state().request() < 0 ? List.of() : answers.refusals());
+            addDuplicates(CONFIRMED, confirmations());
         }
+    }
+
+    private List<SagaInput> confirmations() {
+        return answers.confirmations().stream()
+                .map(input -> input instanceof SagaInput.Received it
+                                && decisions.instance.isShared(it.event().getClass())
+                        ? new SagaInput.CompensationSucceeded(key, step.name(), state().round())
+                        : input)
+                .toList();
     }
 
     private void addAnswers(int attempt) {
@@ -60,18 +71,31 @@ record StepMoves<T>(
                         ? "takes effect and answers before the saga has reached it"
                         : "takes effect and answers";
         for (SagaInput input : answers.successes()) {
-            add(OPTIONAL, success, input, answered.tookEffect().with(SUCCEEDED));
+            add(
+                    step.timeout() == null ? RELIABLE : OPTIONAL,
+                    success,
+                    input,
+                    answered.tookEffect().with(SUCCEEDED));
         }
-        if (attempt != StepParticipant.UNASKED && !answered.is(IN_EFFECT) && !answered.is(COMPENSATION_SENT)) {
+        if (attempt != StepParticipant.UNASKED
+                && step.timeout() != null
+                && !answered.is(IN_EFFECT)
+                && !answered.is(COMPENSATION_SENT)) {
             String silence = "takes effect, but never answers";
             moves.add(new Move<>(OPTIONAL, step.name(), silence, null, () -> world.with(index, answered.tookEffect())));
         }
-        for (SagaInput input : answers.refusals()) {
-            add(OPTIONAL, "refuses", input, answered.with(REFUSED));
+        // From the pivot on, a refusal stands for all attempts.
+        boolean isFinal = isRetriedWithoutLimit();
+        boolean mayRefuse = !isFinal || !answered.is(IN_EFFECT);
+        StepParticipant refused = isFinal ? answered.answeredAll() : answered;
+        for (SagaInput input : mayRefuse ? answers.refusals() : List.<SagaInput>of()) {
+            add(OPTIONAL, "refuses", input, refused.with(REFUSED));
         }
         if (step.isCall()) {
             var threw = new SagaInput.CallFailed(key, step.name(), attempt, "exception", false);
-            add(OPTIONAL, "refuses", new SagaInput.CallFailed(key, step.name(), attempt, "refused", true), answered);
+            if (mayRefuse) {
+                add(OPTIONAL, "refuses", new SagaInput.CallFailed(key, step.name(), attempt, "refused", true), refused);
+            }
             addFault(OPTIONAL, "takes effect, but the call throws", threw, answered.tookEffect());
             addFault(OPTIONAL, "has no effect, and the call throws", threw, answered);
         }
@@ -83,7 +107,7 @@ record StepMoves<T>(
             return;
         }
         String success = undo.isOvertaken() ? "confirms a compensation that came before its effect" : "is undone";
-        for (SagaInput input : answers.confirmations()) {
+        for (SagaInput input : confirmations()) {
             add(OPTIONAL, success, input, participant().confirmed(undo));
         }
         if (compensation.action() instanceof Step.Call<T>) {
@@ -99,14 +123,23 @@ record StepMoves<T>(
         return new SagaInput.CompensationFailed(key, step.name(), undo.round(), undo.attempt(), reason, refused);
     }
 
-    private void addTimer() {
+    private boolean isRetriedWithoutLimit() {
+        return decisions.instance.isCommitted(world.saga()) && !step.flow().is(StepFlow.Trait.HAS_ALTERNATIVE);
+    }
+
+    private void addTimer(int retries) {
         StepState state = state();
         if (state.due() == null || !state.status().isWaiting()) {
             return;
         }
         var timer = new SagaInput.TimedOut(key, step.name());
-        if (!state.sent()) {
-            add(RELIABLE, "is due for its retry", timer, participant());
+        if (step.isControl()) {
+            add(RELIABLE, "has slept", timer, participant());
+        } else if (!state.sent()) {
+            boolean isBeyond = state.status() == StepState.Status.RUNNING
+                    && isRetriedWithoutLimit()
+                    && state.attempts() > Math.max(1, retries);
+            add(isBeyond ? BEYOND_BOUNDS : RELIABLE, "is due for its retry", timer, participant());
         } else if (state.status() == StepState.Status.RUNNING) {
             addFault(RELIABLE, "times out", timer, participant());
         } else {
@@ -142,7 +175,7 @@ record StepMoves<T>(
         if (!isRunning || (step.action() != null && world.saga().reason() == null)) {
             addOperatorAction("is retried by an operator", new SagaInput.Retry(key, step.name()), participant());
         }
-        if (!isRunning) {
+        if (!isRunning && state.round() > 0) {
             var mark = new SagaInput.MarkCompensated(key, step.name());
             addOperatorAction("is undone by an operator", mark, participant().undone());
         }

@@ -65,6 +65,10 @@ record StepParticipant(
         return new StepParticipant(flags, List.copyOf(rest), undo, earlierUndo);
     }
 
+    StepParticipant answeredAll() {
+        return new StepParticipant(flags, List.of(), undo, earlierUndo);
+    }
+
     StepParticipant tookEffect() {
         return new StepParticipant(flags, open, overtaken(undo), overtaken(earlierUndo)).with(Flag.IN_EFFECT);
     }

@@ -4,6 +4,8 @@ import static dev.warren.simulation.StepParticipant.Flag.COMPENSATION_SENT;
 import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
 
+import dev.warren.internal.saga.StepFlow;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
@@ -23,7 +25,6 @@ final class StepsChecks<T> {
             "Add compensate(…) to the step, or noCompensation() if nothing needs undoing";
 
     private final SagaModel<T> model;
-    private final List<Step<T>> steps;
     private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants;
     private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants;
     private final Set<String> neverRun = new LinkedHashSet<>();
@@ -35,8 +36,7 @@ final class StepsChecks<T> {
         this.model = model;
         this.invariants = invariants;
         this.endInvariants = endInvariants;
-        steps = model.steps();
-        steps.forEach(step -> neverRun.add(step.name()));
+        model.steps().forEach(step -> neverRun.add(step.name()));
     }
 
     /** Returns the steps that have not run in any state checked so far. */
@@ -49,6 +49,7 @@ final class StepsChecks<T> {
             throw world.fault();
         }
         SagaState<T> saga = world.saga();
+        List<Step<T>> steps = world.steps();
         boolean hasParkedStep = false;
         for (int index = 0; index < steps.size(); index++) {
             Step<T> step = steps.get(index);
@@ -70,11 +71,24 @@ final class StepsChecks<T> {
     private void checkStep(Step<T> step, SagaState<T> saga, StepParticipant participant) {
         String name = step.name();
         StepState state = saga.step(name);
-        if (state.attempts() > 0 || state.status() == StepState.Status.COMPLETED) {
-            neverRun.remove(name);
+        if (state.attempts() > 0 || state.due() != null || state.status() == StepState.Status.COMPLETED) {
+            neverRun.remove(StepNames.base(name));
         }
         if (state.status() == StepState.Status.RUNNING && participant.is(SUCCEEDED)) {
             throw new Finding("Step %s waits for a reply that has already arrived".formatted(name));
+        }
+        if (saga.reason() != null && step.flow().is(StepFlow.Trait.PIVOT) && participant.is(IN_EFFECT)) {
+            throw new Finding("It has failed, but the pivot %s has taken effect".formatted(name));
+        }
+        if (step.isControl()) {
+            return;
+        }
+        if (saga.status() == SagaStatus.COMPLETED && step.flow().mayBeGivenUp() && state.isGivenUp()) {
+            if (participant.is(IN_EFFECT) && !step.needsNoCompensation()) {
+                throw new Finding("It has completed without step %s, but that is in effect%s"
+                        .formatted(name, step.compensation() == null ? ". " + ADD_COMPENSATION : ""));
+            }
+            return;
         }
         if (saga.status() == SagaStatus.COMPLETED && participant.is(COMPENSATION_SENT)) {
             throw new Finding("It has completed, but step %s was compensated".formatted(name));
@@ -100,8 +114,8 @@ final class StepsChecks<T> {
         if (published.isEmpty() && !mustHaveOne) {
             return;
         }
-        // A late success reopens a failed saga, which has then already published its event.
-        var ending = status == SagaStatus.COMPLETED ? model.onSuccess() : model.onFailure();
+        // A late success reopens a saga, which has then already published its event.
+        var ending = world.saga().reason() == null ? model.onSuccess() : model.onFailure();
         boolean expectsOne = ending != null && (mustHaveOne || world.saga().ended());
         boolean isRight = ending != null && expectsOne
                 ? published.size() == 1 && ending.type().isAssignableFrom(published.getFirst())
@@ -119,9 +133,9 @@ final class StepsChecks<T> {
 
     private Set<String> inEffect(StepsWorld<T> world) {
         var names = new LinkedHashSet<String>();
-        for (int index = 0; index < steps.size(); index++) {
+        for (int index = 0; index < world.steps().size(); index++) {
             if (world.participants().get(index).is(IN_EFFECT)) {
-                names.add(steps.get(index).name());
+                names.add(world.steps().get(index).name());
             }
         }
         return names;

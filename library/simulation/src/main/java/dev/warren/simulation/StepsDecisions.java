@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class StepsDecisions<T> {
 
     private final SagaModel<T> model;
-    private final List<Step<T>> steps;
+    final InstanceSteps<T> instance;
     private final Decider<String, SagaState<T>, SagaInput, SagaCall> decider;
 
+    private final LoopChecks<T> loops;
     private final DataChecks data;
     private final RequestChecks<T> requests;
 
@@ -27,12 +28,14 @@ final class StepsDecisions<T> {
             SagaModel<T> model,
             Decider<String, SagaState<T>, SagaInput, SagaCall> decider,
             DataChecks data,
-            RequestChecks<T> requests) {
+            RequestChecks<T> requests,
+            LoopChecks<T> loops) {
+        this.instance = requests.instance;
+        this.loops = loops;
         this.data = data;
         this.requests = requests;
         this.model = model;
         this.decider = decider;
-        steps = model.steps();
     }
 
     Decider<String, SagaState<T>, SagaInput, SagaCall> decider() {
@@ -72,13 +75,14 @@ final class StepsDecisions<T> {
         for (PublishedEvent published : decision.published()) {
             events.add(published.event());
         }
+        List<Step<T>> steps = instance.of(decision.state());
         var participants = new StepParticipant[steps.size()];
-        Finding fault = null;
+        Finding fault = unfinishedIteration(world, steps);
         for (int index = 0; index < participants.length; index++) {
             Step<T> step = steps.get(index);
             StepState before = world.saga().step(step.name());
             StepState after = decision.state().step(step.name());
-            StepParticipant participant = world.participants().get(index);
+            StepParticipant participant = participant(world, index, step);
             participant = deliverEvents(step, before, after, events, participant);
             for (SagaCall call : decision.effects()) {
                 if (call.step().equals(step.name())) {
@@ -98,10 +102,44 @@ final class StepsDecisions<T> {
             }
         }
         if (fault == null) {
-            requests.check(world.saga(), decision.state());
+            requests.check(world.saga(), decision.state(), steps);
         }
+        loops.observe(world.saga(), decision.state(), steps);
         return new StepsWorld<>(
-                decision.state(), List.of(participants), finalEvents(world, events), world.operatorActions(), fault);
+                decision.state(),
+                steps,
+                List.of(participants),
+                world.updates(),
+                finalEvents(world, events),
+                world.operatorActions(),
+                fault);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each name has one object, and comparing its functions is slow
+    private StepParticipant participant(StepsWorld<T> world, int likelyIndex, Step<T> step) {
+        for (int i = 0; i < world.steps().size(); i++) {
+            int index = (likelyIndex + i) % world.steps().size();
+            if (world.steps().get(index) == step) {
+                return world.participants().get(index);
+            }
+        }
+        return instance.idle(step);
+    }
+
+    /** The steps of an iteration are forgotten when it ends, so they are checked then. */
+    private @Nullable Finding unfinishedIteration(StepsWorld<T> world, List<Step<T>> next) {
+        for (int index = 0; index < world.steps().size(); index++) {
+            Step<T> step = world.steps().get(index);
+            if (step.flow().loop() != null
+                    && step.waits()
+                    && !step.flow().mayBeGivenUp()
+                    && world.saga().step(step.name()).attempts() > 0
+                    && !world.participants().get(index).is(StepParticipant.Flag.IN_EFFECT)
+                    && next.stream().noneMatch(it -> it.name().equals(step.name()))) {
+                return new Finding("An iteration has ended, but step %s has not taken effect".formatted(step.name()));
+            }
+        }
+        return null;
     }
 
     /** Returns whether the answers to an earlier compensation call are ignored, or the same as those to the last one. */
@@ -125,6 +163,9 @@ final class StepsDecisions<T> {
         if (after.attempts() != before.attempts() && take(events, step.action())) {
             next = step.waits() ? next.asked(1) : next.tookEffect();
         }
+        if (step.onlyCompensates() && after.succeeded() && !before.succeeded()) {
+            next = next.tookEffect();
+        }
         var compensation = step.compensation();
         boolean isSent = after.compensations() != before.compensations() || after.round() != before.round();
         if (compensation != null && isSent && take(events, compensation.action())) {
@@ -146,7 +187,9 @@ final class StepsDecisions<T> {
     }
 
     private static boolean isParkedWithoutFailure(Step<?> step, StepState before, StepState after, SagaInput input) {
-        if (after.status() != StepState.Status.PARKED || before.status() == StepState.Status.PARKED) {
+        if (after.status() != StepState.Status.PARKED
+                || after.round() == 0
+                || before.status() == StepState.Status.PARKED) {
             return false;
         }
         boolean hasFailed =

@@ -1,5 +1,7 @@
 package dev.warren.simulation;
 
+import dev.warren.internal.saga.StepFlow;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
@@ -11,23 +13,20 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeSet;
 
 /** The states of a saga definition with participants that are derived from its steps. */
 final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
 
-    /** @param earlySteps the steps whose reply may arrive although they have not been sent */
-    record Bounds(int retries, int faultySteps, int operatorActions, Set<String> earlySteps) {}
+    record Bounds(int retries, int faultySteps, int operatorActions, int iterations) {}
 
-    /** @param answers in the order of the steps */
-    record Inputs(SagaInput start, List<SagaInput> cancellations, List<StepAnswers> answers) {}
+    record Inputs(SagaInput start, List<SagaInput> cancellations, List<SagaInput> updates) {}
 
     /** An odd factor keeps numbers distinct, and keeps the hash codes of their combinations from colliding. */
     private static final int SPREAD = 0x9E3779B9;
 
     private final Map<Object, Integer> numbers = new HashMap<>();
     private final SagaDefinition<T> definition;
-    private final List<Step<T>> steps;
     private final Bounds bounds;
     private final Inputs inputs;
     private final StepsDecisions<T> decisions;
@@ -44,15 +43,11 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
         this.inputs = inputs;
         this.decisions = decisions;
         this.checks = checks;
-        steps = definition.model().steps();
     }
 
     @Override
     public StepsWorld<T> initial() {
-        return StepsWorld.initial(steps.stream()
-                .map(step -> StepParticipant.idle(
-                        step.action() == null || bounds.earlySteps().contains(step.name())))
-                .toList());
+        return StepsWorld.initial(decisions.instance);
     }
 
     @Override
@@ -61,6 +56,9 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
             return world;
         }
         var saga = world.saga();
+        List<Step<T>> steps = world.steps();
+        var others = new HashMap<>(saga.steps());
+        steps.forEach(step -> others.remove(step.name()));
         var key = new char[2 * (steps.size() + 1)];
         for (int index = 0; index < steps.size(); index++) {
             Step<T> step = steps.get(index);
@@ -78,6 +76,9 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
                         saga.data(),
                         saga.reason(),
                         saga.ended(),
+                        steps.stream().map(Step::name).toList(),
+                        others,
+                        world.updates(),
                         world.finalEvents(),
                         world.operatorActions()));
         // A text is the most compact array with equals and hashCode, and a million keys have to fit in a test's heap.
@@ -93,6 +94,12 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
     @Override
     public List<Move<StepsWorld<T>>> moves(StepsWorld<T> world) {
         var moves = new ArrayList<Move<StepsWorld<T>>>();
+        List<Step<T>> steps = world.steps();
+        if (steps.stream()
+                .anyMatch(it -> it.flow().is(StepFlow.Trait.LOOP)
+                        && world.saga().step(it.name()).attempts() > bounds.iterations())) {
+            return List.of(new Move<>(Move.Kind.BEYOND_BOUNDS, "The saga", "continues", null, () -> world));
+        }
         int faulty = 0;
         for (StepParticipant participant : world.participants()) {
             faulty += participant.is(StepParticipant.Flag.FAULTY) ? 1 : 0;
@@ -111,12 +118,27 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
                     world,
                     index,
                     steps.get(index),
-                    inputs.answers().get(index),
+                    decisions.instance.answers(steps.get(index)),
                     mayBeFaulty,
                     moves);
-            step.addAll();
+            step.addAll(bounds.retries());
             if (world.operatorActions() < bounds.operatorActions()) {
                 step.addOperatorActions();
+            }
+        }
+        for (String name : new TreeSet<>(world.saga().steps().keySet())) {
+            if (StepNames.ownerOfReminder(name) != null) {
+                moves.add(move(
+                        Move.Kind.RELIABLE,
+                        "sends the reminder " + name,
+                        world,
+                        new SagaInput.TimedOut(inputs.start().key(), name)));
+            }
+        }
+        for (SagaInput update : inputs.updates()) {
+            Class<?> type = ((SagaInput.Received) update).event().getClass();
+            if (!world.updates().contains(type)) {
+                moves.add(move(Move.Kind.OPTIONAL, "is updated", world.afterUpdate(type), update));
             }
         }
         for (SagaInput cancellation : inputs.cancellations()) {

@@ -14,7 +14,7 @@ import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepState;
 import dev.warren.simulation.Bookings.*;
 import java.time.Instant;
-import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -189,7 +189,7 @@ class PlantedBugsTest {
             public Decision<SagaState<Trip>, SagaCall> decide(SagaState<Trip> state, SagaInput input, Instant now) {
                 var known = state != null
                         ? state
-                        : StepsWorld.<Trip>initial(List.of()).saga();
+                        : new SagaState<Trip>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
                 return bug.decide((before, next) -> correct.decide(before, next, now), known, input);
             }
         });

@@ -50,7 +50,7 @@ class VerifierFindingsTest {
         var saga = saga().step("room", s -> reserve(s).compensate(Vacate.class, t -> new Vacate(t.id(), t.room())));
 
         assertFault(saga, SAMPLE, "reply of step room, which may never come", "\"room\":null", "room times out");
-        SagaVerifier.of(saga, SAMPLE).acceptRequests("room").verify();
+        SagaVerifier.of(saga, SAMPLE).accept("room").verify();
     }
 
     @Test

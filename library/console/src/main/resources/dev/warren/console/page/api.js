@@ -59,6 +59,7 @@ export function consoleApi(base) {
       find: (saga, key) => get("sagas/instance", {saga, key}),
       retry: (saga, key, step) => post("sagas/retry", {saga, key, step}),
       cancel: (saga, key, reason) => post("sagas/cancel", {saga, key, reason}),
+      skip: (saga, key, step, reason) => post("sagas/skip", {saga, key, step, reason}),
       markCompensated: (saga, key, step, reason) => post("sagas/mark-compensated", {saga, key, step, reason}),
     },
     events: {

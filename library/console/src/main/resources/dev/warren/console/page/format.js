@@ -9,7 +9,7 @@ export const rate = (perSecond) => number(Number(perSecond.toFixed(perSecond < 1
 /** Turns TO_COMPENSATE into "To compensate". */
 export const words = (constant) => constant[0] + constant.slice(1).toLowerCase().replaceAll("_", " ");
 
-const PAST = {RETRY: "Retried", CANCEL: "Cancelled", MARK_COMPENSATED: "Marked compensated"};
+const PAST = {RETRY: "Retried", CANCEL: "Cancelled", SKIP: "Skipped", MARK_COMPENSATED: "Marked compensated"};
 
 /** Describes an entry of an audit log. */
 export const doneBy = (action, actor) => `${PAST[action] ?? words(action)} by ${actor}`;

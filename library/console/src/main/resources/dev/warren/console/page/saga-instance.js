@@ -31,6 +31,13 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
     confirm: "Retry",
     perform: () => source.retry(saga, key, step),
   });
+  const skip = (step) => ask({
+    title: `Skip ${step}?`,
+    text: "Do this only if the step was done by other means, or is not needed. The saga continues without it.",
+    fields: reasonField(),
+    confirm: "Skip",
+    perform: ({reason}) => source.skip(saga, key, step, reason),
+  });
   const markCompensated = (step) => ask({
     title: `Mark ${step} as compensated?`,
     text: "Do this only if the step was undone by other means. The saga continues with the earlier steps.",
@@ -45,7 +52,8 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
     {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},
     mayChange && {title: "Actions", kind: "buttons", cell: (it) => ACTIVE.has(it.status) && [
       button("Retry", () => retry(it.name)),
-      it.status !== "RUNNING" && instance.reason && button("Mark compensated", () => markCompensated(it.name)),
+      it.maySkip ? button("Skip", () => skip(it.name))
+        : it.status !== "RUNNING" && button("Mark compensated", () => markCompensated(it.name)),
     ]},
   ], instance.steps, (it) => it.name);
 

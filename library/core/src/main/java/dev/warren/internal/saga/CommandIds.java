@@ -27,7 +27,7 @@ public final class CommandIds {
 
     /**
      * @param instance a UUID of version 7
-     * @param round 0 for the step's action, and from 1 for its compensations
+     * @param round 0 for the step's action, from 1 for its compensations, and below 0 for an action after a refusal
      */
     public static UUID of(UUID instance, String step, int round) {
         long hash = mix(mix(instance.getMostSignificantBits()) ^ instance.getLeastSignificantBits());

@@ -43,6 +43,11 @@ public interface Execution<T> {
         return true;
     }
 
-    /** Notes that the event with this sequence is the command of a step, or of a round of its compensation. */
-    default void commanded(long sequence, String step, int round) {}
+    /** Returns whether a reply that several steps share may go to the only one that waits, although its cause is unknown. */
+    default boolean guessesStep() {
+        return true;
+    }
+
+    /** Notes that the event with this sequence is the command of a step, or of its compensation; see {@code StepState.request}. */
+    default void commanded(long sequence, String step, int request) {}
 }

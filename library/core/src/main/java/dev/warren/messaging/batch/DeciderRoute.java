@@ -49,7 +49,7 @@ record DeciderRoute<I, S>(
         try {
             Object event = recipient.name() == null
                     ? heard.event()
-                    : new SagaEvent(recipient.name(), heard.event(), incoming.causationId(), intercepted);
+                    : new SagaEvent(recipient.name(), heard.event(), cause(incoming), intercepted);
             I input = transaction.service().decider().toInput(event, heard.sequence());
             return Optional.of(
                     new Arrival.Event<>(incoming, Objects.requireNonNull(input, "Decider.toInput returned null")));
@@ -58,6 +58,12 @@ record DeciderRoute<I, S>(
             failed.accept(Outcome.Failed.thrown(e, Retries.DEFAULT));
             return Optional.empty();
         }
+    }
+
+    /** Clients other than Warren name the request that they answer in {@code correlation_id}. */
+    private static @Nullable String cause(IncomingEvent event) {
+        String cause = event.causationId();
+        return cause != null ? cause : event.delivery().properties().getCorrelationId();
     }
 
     @Override

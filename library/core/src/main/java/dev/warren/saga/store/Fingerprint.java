@@ -65,6 +65,13 @@ final class Fingerprint {
                         step.actions().map(Step.Action::label).toList(),
                         names(step.replies().toList()),
                         step.timeout(),
+                        new TreeSet<>(step.flow().traits()),
+                        step.describe(),
+                        step.flow().loop(),
+                        step.flow().onTimeout() != null,
+                        step.flow().reminders().stream()
+                                .map(it -> it.after() + it.type().getSimpleName())
+                                .toList(),
                         delays(step.retries()),
                         compensation == null ? null : delays(compensation.retries()))
                 .toString();

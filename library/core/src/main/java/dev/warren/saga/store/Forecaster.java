@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaForecast;
+import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import java.time.Instant;
 import java.util.Collections;
@@ -66,6 +67,10 @@ final class Forecaster {
             }
             program.actions(decided).forEach(action -> actions.merge(action, 1L, Long::sum));
             state = decided.state();
+            var steps = programs.steps(stored.key().saga());
+            if (steps != null && steps.retriesWithoutLimit((SagaState<?>) state)) {
+                break;
+            }
         }
         return program.status(state);
     }

@@ -3,6 +3,7 @@ package dev.warren.saga.store;
 import dev.warren.internal.decider.PostponedException;
 import dev.warren.internal.saga.KnownDefinitions;
 import dev.warren.internal.saga.SagaServices;
+import dev.warren.saga.SagaStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps this process from applying its definition to an instance that a newer one has written. Thread-safe. */
@@ -55,12 +56,8 @@ record NewerReleases(Programs programs, SagaServices services) {
         }
     }
 
-    /** An instance that has not started holds only early replies, and one that has completed ignores everything. */
-    private boolean mayChange(StoredSaga saga, KnownDefinitions.Other writer) {
-        return switch (saga.status()) {
-            case NOT_STARTED -> !writer.unknownSteps().isEmpty();
-            case COMPLETED -> programs.steps(saga.key().saga()) == null;
-            case RUNNING, COMPENSATING, PARKED, COMPENSATED -> true;
-        };
+    /** An instance that has not started holds only early replies. */
+    private static boolean mayChange(StoredSaga saga, KnownDefinitions.Other writer) {
+        return saga.status() != SagaStatus.NOT_STARTED || !writer.unknownSteps().isEmpty();
     }
 }

@@ -67,8 +67,8 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         var routed = (SagaEvent) event;
         String saga = Programs.sagaOf(routed.handler());
         Object input = programs.get(saga).decider().toInput(routed.event(), sequence);
-        if (input instanceof SagaInput.Start start && routed.intercepted() != null) {
-            return start(saga, start, routed.intercepted());
+        if (routed.intercepted() != null) {
+            return start(saga, (SagaInput) input, routed.intercepted());
         }
         Command command = command(saga, input);
         UUID cause = CommandIds.parse(routed.causationId());
@@ -87,10 +87,11 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
      *
      * @param message that starts it, or null if the calling thread does
      */
-    public Command start(String saga, SagaInput.Start start, @Nullable MessageMetadata message) {
+    public Command start(String saga, SagaInput start, @Nullable MessageMetadata message) {
         SagaKey key = command(saga, start).key();
+        Object data = start instanceof SagaInput.StartedBy it ? it.data() : ((SagaInput.Start) start).data();
         return new Command.SagaCommand(
-                key, new StepsInput.Start(start, services.interceptors().headers(saga, start.data(), message)));
+                key, new StepsInput.Start(start, services.interceptors().headers(saga, data, message)));
     }
 
     /** Addresses an input of a saga's decider to its instance. */

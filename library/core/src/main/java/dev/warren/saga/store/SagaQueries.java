@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
@@ -119,10 +120,12 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
         StoredSaga stored = SagaRows.read(programs, row);
         var steps = new LinkedHashMap<String, StepState>();
         String reason = null;
-        if (stored.state() instanceof SagaState<?> state) {
+        if (stored.state() instanceof SagaState<?> state
+                && programs.steps(stored.key().saga()) != null) {
             reason = state.reason();
-            programs.model(stored.key().saga()).stream()
-                    .flatMap(model -> model.steps().stream())
+            Objects.requireNonNull(programs.steps(stored.key().saga()))
+                    .steps()
+                    .steps(state)
                     .forEach(step -> steps.put(step.name(), state.step(step.name())));
             steps.compute(SagaState.END, (name, absent) -> state.steps().get(name));
         }

@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
@@ -42,7 +43,7 @@ final class StateFormat<T> {
             put(json, "reason", state.reason());
             json.writeObjectFieldStart("steps");
             for (var step : state.steps().entrySet()) {
-                json.writeObjectFieldStart(formerNames.getOrDefault(step.getKey(), step.getKey()));
+                json.writeObjectFieldStart(StepNames.renamed(step.getKey(), formerNames));
                 write(json, step.getValue());
                 json.writeEndObject();
             }
@@ -59,7 +60,7 @@ final class StateFormat<T> {
     private boolean needsThisFormat(SagaState<T> saga) {
         for (var entry : saga.steps().entrySet()) {
             StepState state = entry.getValue();
-            Step<T> step = steps.get(entry.getKey());
+            Step<T> step = steps.get(StepNames.base(entry.getKey()));
             if (state.isQueued()
                     || state.isParkedBeforeCompensation()
                     || (step != null && step.isCall() && state.status() == StepState.Status.RUNNING)) {
@@ -99,18 +100,26 @@ final class StateFormat<T> {
         var status = SagaStatus.valueOf(progress.path("status").asText());
         var states = new HashMap<String, StepState>();
         for (var stored : progress.path("steps").properties()) {
-            Step<T> step = steps.get(model.renamedSteps().getOrDefault(stored.getKey(), stored.getKey()));
-            if (step != null) {
+            String name = StepNames.renamed(stored.getKey(), model.renamedSteps());
+            String base = StepNames.base(name);
+            Step<T> step = steps.get(base);
+            String update = StepNames.eventOfEarlyUpdate(name);
+            if (step != null && fits(step, name, stored.getValue())) {
                 states.put(
-                        step.name(),
+                        name,
                         read(step.success() == null ? null : step.success().type(), stored.getValue()));
-            } else if (stored.getKey().equals(SagaState.END)) {
-                states.put(SagaState.END, read(null, stored.getValue()));
-            } else if (status.isActive() && !model.removedSteps().contains(stored.getKey())) {
+            } else if (name.equals(SagaState.END)) {
+                states.put(name, read(null, stored.getValue()));
+            } else if (update != null) {
+                model.updates().keySet().stream()
+                        .filter(it -> it.getSimpleName().equals(update))
+                        .forEach(it -> states.put(name, read(it, stored.getValue())));
+            } else if (status.isActive() && !model.removedSteps().contains(base)) {
                 boolean waits = stepStatus(stored.getValue()).isWaiting();
-                throw new UnreadableStateException(
-                        "%1$s step %2$s, which the saga no longer has. Add renamedStep(\"%2$s\", …) or removedStep(\"%2$s\")"
-                                .formatted(waits ? "waits in" : "has passed", stored.getKey()));
+                throw new UnreadableStateException((step == null
+                                ? "%1$s step %2$s, which the saga no longer has. Add renamedStep(\"%2$s\", …) or removedStep(\"%2$s\")"
+                                : "%1$s step %2$s, which has moved into or out of a list or loop. Give it a new name, and add removedStep(\"%2$s\")")
+                        .formatted(waits ? "waits in" : "has passed", base));
             }
         }
         return new SagaState<>(
@@ -122,6 +131,12 @@ final class StateFormat<T> {
                 progress.path("sequence").asLong());
     }
 
+    /** Returns whether a stored name has an item or iteration exactly if the step has them. */
+    private static boolean fits(Step<?> step, String name, JsonNode stored) {
+        boolean isUnexpandedList = step.flow().items() != null && !stored.has("attempts") && name.equals(step.name());
+        return isUnexpandedList || name.contains("[") == step.flow().recurs();
+    }
+
     Map<String, String> formerNames(Program.Columns columns) {
         if (model.renamedSteps().isEmpty()) {
             return Map.of();
@@ -129,7 +144,8 @@ final class StateFormat<T> {
         JsonNode stored = DataFormat.parse(columns.progress()).path("steps");
         var names = new HashMap<String, String>();
         model.renamedSteps().forEach((former, current) -> {
-            if (stored.has(former)) {
+            if (stored.properties().stream()
+                    .anyMatch(it -> StepNames.base(it.getKey()).equals(former))) {
                 names.put(current, former);
             }
         });

@@ -48,7 +48,9 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
     Object perform(SagaEngine.SagaEffect effect, SagaCall call) {
         var program = program(effect);
         InstanceStamp stamp = effect.details().stamp();
-        UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, effect.formerNames());
+        int request =
+                effect.state() instanceof SagaState<?> it ? it.step(call.step()).request() : call.round();
+        UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, request, effect.formerNames());
         var after = new AtomicReference<String>();
         SagaInput outcome = program.perform(call, idempotencyKey, handler -> {
             var message =

@@ -7,6 +7,7 @@ import dev.warren.internal.saga.Calls;
 import dev.warren.internal.saga.CommandIds;
 import dev.warren.internal.saga.Execution;
 import dev.warren.internal.saga.RowDetails;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaCall;
@@ -18,6 +19,7 @@ import dev.warren.saga.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -67,7 +69,7 @@ final class StepsDecision<T> implements Execution<T> {
     Decision<SagaState<T>, SagaCall> decide(Object next, Instant now) {
         input = next;
         if (!(next instanceof StepsInput special)) {
-            if (next instanceof SagaInput.Start && !hasStarted()) {
+            if (isStarting()) {
                 id = IDS.construct(now.toEpochMilli());
             }
             return decider.decide(state, (SagaInput) next, now, this);
@@ -89,6 +91,10 @@ final class StepsDecision<T> implements Execution<T> {
         return program.write((SagaState<T>) decided, formerNames, json);
     }
 
+    private boolean isStarting() {
+        return (input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy) && !hasStarted();
+    }
+
     private boolean hasStarted() {
         return state != null && state.status() != SagaStatus.NOT_STARTED;
     }
@@ -97,6 +103,9 @@ final class StepsDecision<T> implements Execution<T> {
         Step<T> step = decider.stepOf(reply.event());
         if (step == null || (hasStarted() && id == null)) {
             return decide(reply, now);
+        }
+        if (decider.isShared(reply.event().getClass())) {
+            return sharedReply(reply.event(), cause, now);
         }
         var compensation = step.compensation();
         boolean isConfirmation =
@@ -115,17 +124,45 @@ final class StepsDecision<T> implements Execution<T> {
         return Decision.ignore();
     }
 
-    /** Returns the round in which a step has sent the command, or -1. */
-    private int roundOf(String step, UUID command) {
-        int round = state == null || id == null ? -1 : state.step(step).round();
-        while (round >= 0 && !commandId(step, round).equals(command)) {
-            round--;
+    /** A participant may answer every command with the same classes, also those for which the saga does not wait. */
+    private Decision<SagaState<T>, SagaCall> sharedReply(Object event, UUID cause, Instant now) {
+        for (Step<T> step : state == null ? List.<Step<T>>of() : decider.steps(state)) {
+            int round = roundOf(step.name(), cause);
+            boolean isRefusal = step.failures().containsKey(event.getClass());
+            var compensation = step.compensation();
+            Class<?> confirmation = compensation == null ? null : compensation.confirmedBy();
+            if (round == 0 && (isRefusal || event.getClass().equals(step.completedBy()))) {
+                return decide(new SagaInput.Answered(key, step.name(), event), now);
+            }
+            if (round > 0 && event.getClass().equals(confirmation)) {
+                return decide(new SagaInput.CompensationSucceeded(key, step.name(), round), now);
+            }
+            if (round > 0 && isRefusal && state != null) {
+                int attempt = state.step(step.name()).compensations();
+                String reason = "refused with " + event.getClass().getSimpleName();
+                return decide(new SagaInput.CompensationFailed(key, step.name(), round, attempt, reason, true), now);
+            }
         }
-        return round;
+        return Decision.ignore();
     }
 
-    private UUID commandId(String step, int round) {
-        return CommandIds.of(Objects.requireNonNull(id), formerNames.getOrDefault(step, step), round);
+    /** Returns the round in which a step has sent the command, 0 for its action, or -1. */
+    private int roundOf(String step, UUID command) {
+        if (state == null || id == null) {
+            return -1;
+        }
+        int request = state.step(step).request();
+        if (request < 0) {
+            return commandId(step, request).equals(command) ? 0 : -1;
+        }
+        while (request >= 0 && !commandId(step, request).equals(command)) {
+            request--;
+        }
+        return request;
+    }
+
+    private UUID commandId(String step, int request) {
+        return CommandIds.of(Objects.requireNonNull(id), StepNames.renamed(step, formerNames), request);
     }
 
     private Decision<SagaState<T>, SagaCall> changingCall(StepsInput.ChangingCall call, Instant now) {
@@ -165,8 +202,9 @@ final class StepsDecision<T> implements Execution<T> {
     /** A failed start leaves no instance, and a function may reject a message on purpose. Their senders learn of it. */
     @Override
     public @Nullable String problem(Throwable failure) {
-        boolean rejectsMessage = input instanceof SagaInput.Received && failure instanceof NonRetryableException;
-        return input instanceof SagaInput.Start || rejectsMessage ? null : StackTraces.of(failure);
+        boolean rejectsMessage = (input instanceof SagaInput.Received || input instanceof SagaInput.Answered)
+                && failure instanceof NonRetryableException;
+        return isStarting() || rejectsMessage ? null : StackTraces.of(failure);
     }
 
     @Override
@@ -194,9 +232,14 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     @Override
-    public void commanded(long sequence, String step, int round) {
+    public boolean guessesStep() {
+        return id == null && hasStarted();
+    }
+
+    @Override
+    public void commanded(long sequence, String step, int request) {
         if (id != null) {
-            commandIds.put(sequence, commandId(step, round));
+            commandIds.put(sequence, commandId(step, request));
         }
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The inputs of a saga with steps that only a running service has, beside each {@link SagaInput}. */
 sealed interface StepsInput {
 
-    record Start(SagaInput.Start start, Map<String, String> headers) implements StepsInput {}
+    record Start(SagaInput start, Map<String, String> headers) implements StepsInput {}
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}

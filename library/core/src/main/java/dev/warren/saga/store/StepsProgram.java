@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.saga.Calls;
 import dev.warren.internal.saga.CommandIds;
+import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +74,13 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         return data;
     }
 
+    /** Returns whether a step after the pivot has been retried, and will be until it is answered. */
+    boolean retriesWithoutLimit(SagaState<?> state) {
+        return decider.isCommitted(state)
+                && state.steps().values().stream()
+                        .anyMatch(it -> it.status() == StepState.Status.RUNNING && it.sent() && it.problem() != null);
+    }
+
     Set<String> queuedFor(SagaState<?> state) {
         var queued = new HashSet<String>();
         state.steps().forEach((name, step) -> {
@@ -110,7 +119,9 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     @Override
     public @Nullable String step(SagaState<T> state) {
-        return state.status().isActive() ? String.join("+", state.waitingIn()) : null;
+        return state.status().isActive()
+                ? state.waitingIn().stream().map(StepNames::base).distinct().collect(Collectors.joining("+"))
+                : null;
     }
 
     @Override
@@ -192,16 +203,16 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         // A compensation is always worth making. An action after its timeout would only have to be undone.
         return !call.isCompensation() && now.isAfter(call.timeout())
                 ? Optional.empty()
-                : Optional.of(perform(call, idempotencyKey(null, call, formerNames), Callable::call));
+                : Optional.of(perform(call, idempotencyKey(null, call, call.round(), formerNames), Callable::call));
     }
 
     /** @param instance null for an instance of a release that had no ids, which keeps its keys */
-    UUID idempotencyKey(@Nullable UUID instance, SagaCall call, Map<String, String> formerNames) {
-        String step = formerNames.getOrDefault(call.step(), call.step());
+    UUID idempotencyKey(@Nullable UUID instance, SagaCall call, int request, Map<String, String> formerNames) {
+        String step = StepNames.renamed(call.step(), formerNames);
         if (instance != null) {
-            return CommandIds.of(instance, step, call.round());
+            return CommandIds.of(instance, step, request);
         }
-        String identity = model.name() + "/" + step + "/" + call.round() + "/" + call.key();
+        String identity = model.name() + "/" + step + "/" + request + "/" + call.key();
         return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -251,6 +262,10 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         return switch (input) {
             case SagaInput.Start it -> "start";
             case SagaInput.Received it -> it.event().getClass().getSimpleName();
+            case SagaInput.StartedBy it -> it.event().getClass().getSimpleName();
+            case SagaInput.Answered it ->
+                it.step() + ": " + it.event().getClass().getSimpleName();
+            case SagaInput.Skip it -> it.step() + ": skipped by an operator";
             case SagaInput.TimedOut it -> it.step() + ": timer expired";
             case SagaInput.CallSucceeded it -> it.step() + ": call succeeded";
             case SagaInput.CallFailed it -> it.step() + (it.refused() ? ": call refused" : ": call failed");

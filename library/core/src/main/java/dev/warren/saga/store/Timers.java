@@ -36,7 +36,7 @@ final class Timers {
     static @Nullable Instant timeoutSince(@Nullable StoredSaga before, SagaState<?> state, Instant now) {
         Instant since = null;
         for (var step : state.steps().entrySet()) {
-            if (step.getValue().sent()) {
+            if (step.getValue().sent() && step.getValue().due() != null) {
                 if (before != null
                         && before.state() instanceof SagaState<?> earlier
                         && Objects.equals(

@@ -62,7 +62,7 @@ class GeneratedSagasIT {
     }
 
     private static boolean isAccepted(Plan plan) {
-        boolean isComplete = plan.parts().stream().noneMatch(it -> it.compensation() == Plan.Compensation.FORGOTTEN);
+        boolean isComplete = plan.parts().stream().noneMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
         try {
             SagaVerifier.of(plan.oldRelease(), new Order.Old("order-1", true, List.of()))
                     .faultySteps(1)

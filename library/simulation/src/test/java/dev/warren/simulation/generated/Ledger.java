@@ -49,24 +49,49 @@ record Ledger(DataSource participants) {
                 .forEach(it -> times.put(it.getKey(), it.getValue()));
         var faults = new ArrayList<String>();
         var receipts = new TreeSet<String>();
-        for (Plan.Part part : plan.parts()) {
-            long actual = times.getOrDefault(part.name(), 0L);
-            boolean runs = part.action() != Plan.Action.WAIT && (order.extra() || !part.isConditional());
-            // Either release may have finished an instance that the old one started.
-            boolean isOptional = ending.completed()
-                    ? part.equals(Plan.ADDED) && order instanceof Order.Old
-                    : part.compensation() == Plan.Compensation.NOT_NEEDED;
-            if (isOptional ? actual > 1 : actual != (ending.completed() && runs ? 1 : 0)) {
+        for (Part part : plan.parts()) {
+            var actual = part.requests().stream()
+                    .map(it -> times.getOrDefault(it, 0L))
+                    .toList();
+            if (!isRight(part, order, ending.completed(), actual)) {
                 faults.add("%s is in effect %s times after %s".formatted(part.name(), actual, ending));
             }
-            if (runs && part.action() != Plan.Action.NOTIFY) {
-                receipts.add(Participants.receipt(plan.name(), part.name()));
-            }
+            part.requests().stream()
+                    .filter(it -> part.action() != Part.Action.NOTIFY && times.getOrDefault(it, 0L) > 0)
+                    .forEach(it -> receipts.add(Participants.receipt(plan.name(), it)));
+        }
+        if (times.containsKey(Plan.OWN)
+                != (!ending.completed() && plan.extras().contains(Plan.Extra.ONLY_COMPENSATES))) {
+            faults.add("the caller's own step is not as it should be after " + ending);
         }
         if (!Objects.equals(ending.voucher(), order.voucher())
                 || (ending.completed() && !ending.receipts().equals(receipts.toString()))) {
             faults.add("the data ended as " + ending);
         }
         return faults;
+    }
+
+    /** @param times how often each of the step's requests is in effect */
+    private static boolean isRight(Part part, Order order, boolean completed, List<Long> times) {
+        long sum = times.stream().mapToLong(it -> it).sum();
+        if (times.stream().anyMatch(it -> it > 1)) {
+            return false;
+        }
+        if (!completed) {
+            return sum == 0
+                    || (part.compensation() == Part.Compensation.NOT_NEEDED
+                            && part.construct() != Part.Construct.PIVOT);
+        }
+        // Either release may have finished an instance that the old one started.
+        if (part.action() == Part.Action.WAIT || (part.name().equals(Plan.ADDED) && order instanceof Order.Old)) {
+            return true;
+        }
+        return switch (part.construct()) {
+            case CONDITION -> sum == (order.extra() ? 1 : 0);
+            case ALTERNATIVE -> sum == 1;
+            // The receipts show whether the saga knows of it.
+            case CONTINUES_ON_TIMEOUT -> true;
+            case NONE, PIVOT, FOR_EACH, LOOP -> sum == times.size();
+        };
     }
 }

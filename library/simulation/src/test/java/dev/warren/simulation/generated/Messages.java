@@ -24,6 +24,16 @@ final class Messages {
     @Event("partner.arrived.v1")
     record Arrived(String key) {}
 
+    /** Arrives for every key. */
+    @Event("partner.certain.v1")
+    record Certain(String key) {}
+
+    @Event("partner.touched.v1")
+    record Touched(String key) {}
+
+    @Event("sagas.reminder.v1")
+    record Reminder(String key) {}
+
     interface Done {
         String receipt();
     }

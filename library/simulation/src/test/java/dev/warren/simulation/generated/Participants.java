@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 
@@ -40,7 +39,10 @@ record Participants(DataSource database, Map<String, Plan> plans, long seed) {
 
     private Behaviour behaviour(String saga, String key, String step) {
         int roll = new SplittableRandom(seed ^ List.of(saga, key, step).hashCode()).nextInt(16);
-        return roll >= 7 ? Behaviour.SUCCEEDS : roll >= 5 ? Behaviour.IS_LATE : Behaviour.values()[roll + 1];
+        var behaviour = roll >= 7 ? Behaviour.SUCCEEDS : roll >= 5 ? Behaviour.IS_LATE : Behaviour.values()[roll + 1];
+        // A pivot is retried until it is answered.
+        boolean mustAnswer = plans.get(saga).part(step).construct() == Part.Construct.PIVOT;
+        return mustAnswer && behaviour.compareTo(Behaviour.IS_LATE) > 0 ? Behaviour.IS_LATE : behaviour;
     }
 
     static String receipt(String saga, String step) {
@@ -50,13 +52,15 @@ record Participants(DataSource database, Map<String, Plan> plans, long seed) {
     WarrenBuilder service() {
         var service = Warren.service("partner")
                 .database(database)
-                .publishes(Messages.Arrived.class)
+                .publishes(Messages.Arrived.class, Messages.Certain.class, Messages.Touched.class)
                 .on(Perform.class, this::perform)
                 .retries(Perform.class, Retries.times(5, Plan.TIMEOUT.plusMillis(500)))
                 .on(Undo.class, (undo, transaction) -> {
                     undo(transaction.connection(), undo);
-                    Plan.Part part = plans.get(undo.saga()).part(undo.step());
-                    if (part.compensation() == Plan.Compensation.CONFIRMED_EVENT) {
+                    Part part = undo.step().equals(Plan.OWN)
+                            ? null
+                            : plans.get(undo.saga()).part(undo.step());
+                    if (part != null && part.compensation() == Part.Compensation.CONFIRMED_EVENT) {
                         transaction.publish(
                                 Messages.REPLIES.get(part.position()).undone().apply(undo.key()));
                     }
@@ -69,7 +73,11 @@ record Participants(DataSource database, Map<String, Plan> plans, long seed) {
                                 it.key(),
                                 true,
                                 it.voucher(),
-                                new TreeSet<>(it.receipts()).toString()))
+                                it.receipts().stream()
+                                        .filter(receipt -> receipt.contains("/"))
+                                        .sorted()
+                                        .toList()
+                                        .toString()))
                 .on(
                         Messages.Failed.class,
                         (it, transaction) -> end(transaction, it.saga(), it.key(), false, it.voucher(), ""));
@@ -82,14 +90,14 @@ record Participants(DataSource database, Map<String, Plan> plans, long seed) {
     }
 
     private void perform(Perform command, Warren.Transaction transaction) throws SQLException {
-        Plan.Part part = plans.get(command.saga()).part(command.step());
+        Part part = plans.get(command.saga()).part(command.step());
         Behaviour behaviour = behaviour(command.saga(), command.key(), command.step());
         if (behaviour == Behaviour.IS_LATE && transaction.message().attempt() == 1) {
             throw new IllegalStateException("busy");
         }
         var replies = Messages.REPLIES.get(part.position());
         boolean isUndone = lock(transaction.connection(), command.saga(), command.key(), command.step());
-        if (part.action() == Plan.Action.NOTIFY || behaviour == Behaviour.ACTS_WITHOUT_ANSWER) {
+        if (part.action() == Part.Action.NOTIFY || behaviour == Behaviour.ACTS_WITHOUT_ANSWER) {
             if (!isUndone) {
                 act(transaction.connection(), command);
             }

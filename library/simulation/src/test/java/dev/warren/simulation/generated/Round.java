@@ -86,20 +86,28 @@ final class Round implements AutoCloseable {
     private void order(SagaProcess process, boolean isNew, Warren partner) throws SQLException {
         String key = "order-" + keys++;
         boolean extra = random.nextBoolean();
-        for (Plan plan : participants.plans().values()) {
-            var before = new Order.Old(key, extra, List.of());
-            var after = new Order.New(key, extra, List.of(), "WINTER");
-            process.warren.transact(it -> isNew
-                    ? process.warren.startSaga(it, plan.newRelease(), after)
-                    : process.warren.startSaga(it, plan.oldRelease(), before));
-            started.add(new Ledger.Started(plan, isNew ? after : before));
-        }
-        if (random.nextInt(5) > 0) {
-            partner.transact(it -> {
+        var before = new Order.Old(key, extra, List.of());
+        var after = new Order.New(key, extra, List.of(), "WINTER");
+        process.warren.transact(it -> {
+            for (Plan plan : participants.plans().values()) {
+                started.add(new Ledger.Started(plan, isNew ? after : before));
+                assertThat(
+                                isNew
+                                        ? process.warren.startSaga(it, plan.newRelease(), after)
+                                        : process.warren.startSaga(it, plan.oldRelease(), before))
+                        .isTrue();
+            }
+            return key;
+        });
+        boolean arrives = random.nextInt(5) > 0;
+        partner.transact(it -> {
+            partner.publish(it, new Messages.Touched(key));
+            partner.publish(it, new Messages.Certain(key));
+            if (arrives) {
                 partner.publish(it, new Messages.Arrived(key));
-                return key;
-            });
-        }
+            }
+            return key;
+        });
         Plan cancelled = started.get(
                         started.size() - 1 - random.nextInt(participants.plans().size()))
                 .plan();

@@ -1,6 +1,11 @@
 package dev.warren.spring.features;
 
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+
 import dev.warren.Event;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.StepBuilder;
 import dev.warren.spring.WarrenListener;
 import dev.warren.spring.WarrenTemplate;
 import jakarta.persistence.Entity;
@@ -11,10 +16,12 @@ import jakarta.validation.constraints.NotBlank;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -126,6 +133,41 @@ class Features {
         @WarrenListener
         public void on(ForPrototype event) {
             database.update("insert into notes values (?)", event.id());
+        }
+    }
+
+    @Event("feature.pick.v1")
+    record Pick(String id, String item) {}
+
+    @Event("feature.picked.v1")
+    record Picked(String id) {}
+
+    @Event("feature.added.v1")
+    record Added(String id, String item) {}
+
+    record Basket(String id, List<String> items) {}
+
+    /** Its listener is the participant of a list, of alternatives, of a loop and of a pivot. */
+    // spotless:off
+    static final SagaDefinition<Basket> BASKET = SagaDefinition.of("basket", Basket.class, Basket::id)
+            .updatesOn(Added.class, (it, added) -> new Basket(it.id(), List.of("pen", added.item())))
+            .repeat("filling", it -> it.items().isEmpty(), body -> body.sleep("pause", ofMillis(50)))
+            .forEach("item", Basket::items, it -> it, s -> pick(s, it -> new Pick(it.data().id(), it.item())))
+            .step("box", s -> pick(s, it -> new Pick(it.id(), "ignored")).timeout(ofMillis(300))
+                    .remind(ofMillis(1), Echoed.class, it -> new Echoed(it.id() + " reminder")))
+            .orElse("bag", s -> pick(s, it -> new Pick(it.id(), "bag")))
+            .step("seal", s -> pick(s, it -> new Pick(it.id(), "seal")).pivot());
+    // spotless:on
+
+    private static <T> StepBuilder<T> pick(StepBuilder<T> step, Function<T, Pick> command) {
+        return step.publish(Pick.class, command).completesOn(Picked.class).timeout(ofMinutes(5));
+    }
+
+    @WarrenListener
+    public void on(Pick event) {
+        if (!event.item().equals("ignored")) {
+            note(event.id() + " " + event.item());
+            warren.publish(new Picked(event.id()));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.saga.SagaDefinition;
 import dev.warren.spring.WarrenTemplate;
 import jakarta.persistence.EntityManagerFactory;
 import java.sql.SQLException;
@@ -67,6 +68,11 @@ class ListenerFeaturesIT {
         @Bean
         PlatformTransactionManager jdbc(DataSource pool) {
             return new JdbcTransactionManager(pool);
+        }
+
+        @Bean
+        static SagaDefinition<Features.Basket> basket() {
+            return Features.BASKET;
         }
 
         @Bean
@@ -257,6 +263,16 @@ class ListenerFeaturesIT {
         assertThat(database.queryForObject("select calls from counter", Integer.class))
                 .isOne();
         assertThat(COMMITTED).filteredOn(it -> it.startsWith("repeated")).containsExactly("repeated 3");
+    }
+
+    @Test
+    void listeners_take_part_in_a_saga_with_each_construct() throws Exception {
+        transaction()
+                .executeWithoutResult(
+                        status -> warren.startSaga(Features.BASKET, new Features.Basket("basket", List.of())));
+        publish(new Features.Added("basket", "ink"));
+
+        awaitNotes("basket", "basket pen", "basket ink", "basket reminder", "basket bag", "basket seal");
     }
 
     @Test

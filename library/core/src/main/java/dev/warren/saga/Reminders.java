@@ -1,0 +1,50 @@
+package dev.warren.saga;
+
+import dev.warren.internal.saga.StepNames;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** The reminders of waiting steps. Each is stored as a pending step with a timer, until it is sent. */
+record Reminders<T>(Instance<T> saga) {
+
+    void schedule(Step<T> step) {
+        var reminders = step.flow().reminders();
+        for (int i = 0; i < reminders.size(); i++) {
+            saga.set(
+                    StepNames.reminder(step.name(), i),
+                    StepState.PENDING.attemptAt(saga.now.plus(reminders.get(i).after())));
+        }
+    }
+
+    /** A reminder whose function throws loses its timer until the step is retried. */
+    void send(Step<T> step, String name) {
+        if (saga.get(name).due() == null) {
+            return;
+        }
+        saga.set(name, StepState.PENDING);
+        var reminders = step.flow().reminders();
+        saga.attemptOrPark(step, () -> {
+            IntStream.range(0, reminders.size())
+                    .filter(i -> StepNames.reminder(step.name(), i).equals(name))
+                    .forEach(i -> saga.publish(reminders.get(i).event().apply(saga.data())));
+            saga.forget(name);
+        });
+    }
+
+    void retry(Step<T> step) {
+        for (String name : saga.names(it -> step.name().equals(StepNames.ownerOfReminder(it)))) {
+            if (saga.get(name).due() == null) {
+                saga.set(name, StepState.PENDING.attemptAt(saga.now));
+            }
+        }
+    }
+
+    void forgetThoseOfEndedSteps() {
+        for (String name : saga.names(it -> StepNames.ownerOfReminder(it) != null)) {
+            StepState step = saga.get(Objects.requireNonNull(StepNames.ownerOfReminder(name)));
+            if (step.status() != StepState.Status.RUNNING && !step.isParkedBeforeCompensation()) {
+                saga.forget(name);
+            }
+        }
+    }
+}

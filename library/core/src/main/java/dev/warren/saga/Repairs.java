@@ -1,0 +1,72 @@
+package dev.warren.saga;
+
+import static dev.warren.saga.StepState.Status.COMPLETED;
+import static dev.warren.saga.StepState.Status.PENDING;
+import static dev.warren.saga.StepState.Status.RUNNING;
+import static dev.warren.saga.StepState.Status.SKIPPED;
+
+import dev.warren.internal.saga.StepFlow.Trait;
+import dev.warren.saga.Transition.RejectedException;
+import java.util.List;
+
+/** What an operator can do to an instance. */
+record Repairs<T>(Transition<T> transition, Instance<T> saga) {
+
+    void retry(Step<T> step) throws RejectedException {
+        StepState.Status status = saga.get(step).status();
+        if (saga.get(step).isParkedBeforeCompensation()) {
+            unpark(step);
+        } else if (!status.isWaiting() || (status == RUNNING && (saga.hasFailed() || step.action() == null))) {
+            throw new RejectedException("has nothing to send again for step %s, which is %s"
+                    .formatted(step.name(), status == RUNNING ? "only waiting" : status));
+        } else {
+            transition.sendAgain(step);
+        }
+    }
+
+    private void unpark(Step<T> step) {
+        StepState state = saga.get(step).withProblem(null);
+        boolean hasBegun = state.attempts() > 0 && !step.flow().is(Trait.LOOP);
+        saga.set(step, state.in(hasBegun ? RUNNING : PENDING));
+        new Reminders<>(saga).retry(step);
+        if (hasBegun && state.reply() != null) {
+            transition.progress().complete(step, state.reply());
+        } else if (hasBegun) {
+            transition.progress().send(step);
+        } else if (!step.flow().is(Trait.LOOP)) {
+            transition.progress().begin(List.of(step));
+        }
+    }
+
+    void skip(Step<T> step) throws RejectedException {
+        StepState state = saga.get(step);
+        if (!state.isParkedBeforeCompensation()) {
+            throw new RejectedException(
+                    "can skip a step only while that is parked and not being compensated, but %s is %s"
+                            .formatted(step.name(), state.status()));
+        }
+        // One that may have taken effect is still compensated if a later step fails.
+        boolean wasSent = state.attempts() > 0 && !step.isControl();
+        saga.set(
+                step,
+                wasSent
+                        ? state.withSuccess().in(COMPLETED)
+                        : state.withProblem(null).in(SKIPPED));
+    }
+
+    void markCompensated(Step<T> step) throws RejectedException {
+        if (!saga.get(step).isBeingCompensated()) {
+            throw new RejectedException("is not compensating step %s, which is %s"
+                    .formatted(step.name(), saga.get(step).status()));
+        }
+        transition.compensations().confirmed(step);
+    }
+
+    /** @param skipsEvent whether the instance ends without its final event; otherwise that is tried again */
+    void leaveEnd(boolean skipsEvent) throws RejectedException {
+        if (!saga.wasParkedAtEnd()) {
+            throw new RejectedException("is not parked at its final event");
+        }
+        saga.ended |= skipsEvent;
+    }
+}
