@@ -917,6 +917,7 @@
             <id>examples</id>
             <modules>
                 <module>examples/plain-java</module>
+                <module>examples/saga</module>
                 <module>examples/spring-boot</module>
                 <module>examples/micronaut</module>
                 <module>tools/released</module>

@@ -27,6 +27,13 @@ class ReadmeTest {
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/saga/Trips.java",
         "docs/library/spring-sagas.md, library/spring-boot/src/test/java/dev/warren/spring/trips/Trips.java",
         "docs/library/console.md, library/spring-boot/src/test/java/dev/warren/spring/console/ResourceServerConsole.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/CreateOrder.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/BuyersRemorse.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/ShippingPolicy.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/SecondCarrier.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Reservation.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Approval.java",
+        "docs/library/saga-processes.md, library/simulation/src/test/java/dev/warren/simulation/processes/Subscription.java",
         "docs/library/deciders.md, library/simulation/src/test/java/dev/warren/simulation/Trips.java",
         "docs/library/spring-boot.md, examples/spring-boot/src/main/java/com/example/shop/Orders.java"
     })

@@ -28,7 +28,7 @@ public final class NewCommand extends WritingCommand {
     private static final String FRONT_END = "checkout";
 
     /** The examples call themselves so, some with what they are written in before it. */
-    private static final String EXAMPLE = "(?:(?:spring|micronaut)-)?\\b(?:shop|stock)\\b";
+    private static final String EXAMPLE = "(?:(?:spring|micronaut|saga)-)?\\b(?:shop|stock)\\b";
 
     @Parameters(
             paramLabel = "FOLDER",

@@ -1,0 +1,34 @@
+package com.example.shop;
+
+import com.sun.net.httpserver.HttpServer;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.Warren;
+import dev.warren.console.WarrenConsole;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+
+/** Starts the service, places three orders, and serves the console and a readiness probe. */
+public final class Main {
+
+    public static void main(String[] arguments) throws Exception {
+        var environment = System.getenv();
+        var database = new HikariDataSource();
+        database.setJdbcUrl(environment.getOrDefault("DATASOURCES_DEFAULT_URL", "jdbc:postgresql://localhost/postgres"));
+        database.setUsername(environment.getOrDefault("MESSAGING_MIGRATIONS_USERNAME", "postgres"));
+        database.setPassword(environment.getOrDefault("MESSAGING_MIGRATIONS_PASSWORD", "postgres"));
+        Warren warren = Shop.start(database, environment.getOrDefault("BROKER_URI", "amqp://localhost"));
+        // The participants are in this service, and receive nothing until its queue exists.
+        warren.awaitBroker(Duration.ofMinutes(1));
+        Shop.placeSampleOrders(warren);
+
+        int port = Integer.parseInt(environment.getOrDefault("MICRONAUT_SERVER_PORT", "8080"));
+        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        server.createContext("/warren", WarrenConsole.of(warren).handler((user, role) -> false));
+        server.createContext("/health/readiness", http -> {
+            try (http) {
+                http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);
+            }
+        });
+        server.start();
+    }
+}
