@@ -110,6 +110,7 @@ class HandlerReleasesIT {
         // Another service of the same publisher, which consumes nothing.
         try (var publisher = Warren.service("publisher")
                 .database(workshop.database)
+                .set("messaging.schema", "publisher")
                 .broker(workshop.vhost.amqpUri().toString())
                 .publishes(Job.class)
                 .start()) {
@@ -117,7 +118,7 @@ class HandlerReleasesIT {
                 publisher.publish(it, job);
                 return job;
             });
-            await().until(() -> workshop.texts("select id from outbox").isEmpty());
+            await().until(() -> workshop.texts("select id from publisher.outbox").isEmpty());
         }
     }
 
