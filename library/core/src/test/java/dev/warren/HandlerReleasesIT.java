@@ -118,7 +118,8 @@ class HandlerReleasesIT {
                 publisher.publish(it, job);
                 return job;
             });
-            await().until(() -> workshop.texts("select id from publisher.outbox").isEmpty());
+            await().until(() ->
+                    workshop.texts("select id from publisher.outbox").isEmpty());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.warren.listeners;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.HandlerBuilder;
+import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +22,13 @@ public record ListenerOptions(
         int retries,
         Optional<Duration> retryDelay,
         Optional<Duration> maxRetryDelay,
-        List<Class<? extends Throwable>> noRetryFor) {
+        List<Class<? extends Throwable>> noRetryFor)
+        implements Listener.Options {
 
     private static final int SCHEDULE_OF_THE_EVENT = -1;
 
     /** @throws IllegalArgumentException if an attribute is out of range or lacks another one */
+    @Override
     public void applyTo(HandlerBuilder<?> handler) {
         if (concurrency != 0) {
             handler.concurrency(concurrency);

@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.Event;
 import dev.warren.HandlerBuilder;
 import dev.warren.WarrenBuilder;
-import dev.warren.listeners.ListenerOptions;
 import dev.warren.messaging.MessageMetadata;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,8 +20,18 @@ import org.slf4j.LoggerFactory;
  */
 @API(status = INTERNAL)
 public record Listener(
-        String name, Signature signature, ListenerOptions options, ListenerTransaction transaction, Invoker invoker) {
+        String name, Signature signature, Options options, ListenerTransaction transaction, Invoker invoker) {
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
+
+    /** The attributes of the listener's annotation. */
+    public interface Options {
+        /** Returns empty text if the listener has no name. */
+        String name();
+
+        boolean transactional();
+
+        void applyTo(HandlerBuilder<?> handler);
+    }
 
     /** Calls the method on its bean, and returns or throws what the method does. */
     @FunctionalInterface

@@ -18,18 +18,20 @@ final class SchemaCheck {
             where relname = 'messaging_schema_history' and to_regclass(/*warren.*/'messaging_schema_history') is null
             order by nspname""";
 
-    /** Looks along the whole search path, because a new table would hide one in a later schema from the application. */
+    /** A table in a later schema of the search path is no clash: an application may put Warren's schema first on purpose. */
     private static final String CLASHES = """
-            select name from unnest(?::text[]) as name
-            where to_regclass(/*warren.*/'' || name) is not null and to_regclass(/*warren.*/'messaging_schema_history') is null
-            order by name""";
+            select relname as name from pg_class join pg_namespace on pg_namespace.oid = relnamespace
+            where relname = any(?::text[]) and nspname = coalesce(?::text, current_schema())
+                and to_regclass(/*warren.*/'messaging_schema_history') is null
+            order by relname""";
 
     private SchemaCheck() {}
 
     /** @throws NameClashException if the application already has a table that Warren would create */
     static void requireFreeNames(Connection connection, Schema schema) throws SQLException {
         var names = new Sql.Values("text", Schema.TABLES.toArray());
-        List<String> clashes = Sql.select(connection, schema.resolve(CLASHES), row -> row.text("name"), names);
+        List<String> clashes =
+                Sql.select(connection, schema.resolve(CLASHES), row -> row.text("name"), names, schema.name());
         if (!clashes.isEmpty()) {
             throw new NameClashException("the application already has tables named " + clashes);
         }
