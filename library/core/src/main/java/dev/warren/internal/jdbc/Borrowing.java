@@ -50,7 +50,7 @@ final class Borrowing {
                         borrower.interrupt();
                     }
                 } catch (InterruptedException e) {
-                    // The result is still awaited, because a connection that nobody takes would never be returned.
+                    // The result is still awaited, because an abandoned connection would never be returned.
                     isInterrupted = true;
                     borrower.interrupt();
                 } catch (ExecutionException e) {

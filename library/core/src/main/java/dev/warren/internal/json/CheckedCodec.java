@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
-/** A codec that can read generic types and tell which classes it would misread. Thread-safe. */
+/** A codec that can read generic types and report which classes it would misread. Thread-safe. */
 @API(status = INTERNAL)
 public interface CheckedCodec {
 

@@ -153,7 +153,7 @@ public final class Signature {
         return EventTypes.of(raw(event), type -> type.isAnnotationPresent(Event.class));
     }
 
-    /** Returns the event's type if its type arguments say how to read it. */
+    /** Returns the event's type if its type arguments determine how it is read. */
     Optional<ParameterizedType> genericEvent() {
         return event instanceof ParameterizedType generic
                         && events().equals(List.of(raw(event)))
