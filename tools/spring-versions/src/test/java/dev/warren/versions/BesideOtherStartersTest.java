@@ -44,7 +44,6 @@ class BesideOtherStartersTest {
                 List.of(),
                 "spring.rabbitmq.addresses=" + application.vhost.amqpUri(),
                 "spring.flyway.enabled=false",
-                "spring.liquibase.analytics-enabled=false",
                 "spring.liquibase.change-log=classpath:db/changelog/changes.sql");
 
         application.handlesAnEvent();
