@@ -49,13 +49,14 @@ final class DatabaseSetup implements AutoCloseable {
         int serverPort =
                 URI.create(database.jdbcUrl().substring("jdbc:".length())).getPort();
         network = new Network("127.0.0.1", pgBouncer == null ? serverPort : pgBouncer.port());
-        applicationUrl = "jdbc:postgresql://127.0.0.1:%s/%s?user=%s&password=%s&ApplicationName=shop%s%s"
+        applicationUrl = "jdbc:postgresql://127.0.0.1:%s/%s?user=%s&password=%s&ApplicationName=shop%s%s%s"
                 .formatted(
                         network.port(),
                         database.name(),
                         kind == Database.NO_DDL_RIGHTS ? database.user() : database.owner(),
                         database.password(),
                         combination.driver().parameters,
+ combination.pool().connectsInBackground() ? "&loginTimeout=15" : "",
                         // The second makes the driver send its application name at login, where PgBouncer sees it.
                         pgBouncer == null ? "" : "&prepareThreshold=0&assumeMinServerVersion=10");
     }

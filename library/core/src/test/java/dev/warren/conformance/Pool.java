@@ -31,6 +31,11 @@ enum Pool {
     private static final Duration LIFETIME = Duration.ofSeconds(5);
     private static final Duration ABANDONED = Duration.ofSeconds(60);
 
+    /** Warren can only report a login that stalls on a pool's own thread, which {@code StalledLoginIT} tests. */
+    boolean connectsInBackground() {
+        return this != TOMCAT && this != DBCP && this != NO_POOL;
+    }
+
     /** @param url contains the user and the password */
     static DataSource open(Combination combination, String url) throws SQLException {
         boolean isolates = combination.poolSetsIsolation();

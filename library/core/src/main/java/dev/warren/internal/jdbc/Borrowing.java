@@ -21,13 +21,13 @@ final class Borrowing {
             List.of("org.apache.tomcat.jdbc.pool.", "org.apache.commons.dbcp2.BasicDataSource", "org.postgresql.ds.");
 
     private static final int LONGEST_VALIDATION_SECONDS = 3;
-    private static final int LONGEST_CONNECT_SECONDS = 15;
+    static final int LONGEST_CONNECT_SECONDS = 15;
 
     private Borrowing() {}
 
-    /** @param isRepeatable whether the caller repeats its work after a failure */
+    /** @param isRepeatable whether the caller repeats its work after a failure, so that a validation may be ended early */
     static Connection from(DataSource database, boolean isRepeatable) throws SQLException {
-        if (!isRepeatable || CLASSES.stream().noneMatch(database.getClass().getName()::startsWith)) {
+        if (CLASSES.stream().noneMatch(database.getClass().getName()::startsWith)) {
             return database.getConnection();
         }
         var borrowed = new FutureTask<Connection>(database::getConnection);
@@ -45,8 +45,8 @@ final class Borrowing {
                     // A wait for a free connection is not limited.
                     secondsInDriver =
                             classes.stream().anyMatch(it -> it.startsWith("org.postgresql.")) ? secondsInDriver + 1 : 0;
-                    boolean isConnecting = classes.contains("org.postgresql.Driver");
-                    if (secondsInDriver >= (isConnecting ? LONGEST_CONNECT_SECONDS : LONGEST_VALIDATION_SECONDS)) {
+                    boolean isPatient = !isRepeatable || classes.contains(StalledLogins.DRIVER);
+                    if (secondsInDriver >= (isPatient ? LONGEST_CONNECT_SECONDS : LONGEST_VALIDATION_SECONDS)) {
                         borrower.interrupt();
                     }
                 } catch (InterruptedException e) {

@@ -87,6 +87,8 @@ public final class ConnectionWatchdog {
     /** When a connection of a source was last found to be half open. */
     private final Map<Source, Long> losses = new ConcurrentHashMap<>();
 
+    private final StalledLogins logins = new StalledLogins();
+
     private ConnectionWatchdog() {}
 
     /** Marks the calling thread as one that repeats failed work, so its connection may be closed without proof. */
@@ -130,6 +132,7 @@ public final class ConnectionWatchdog {
                 watch(use);
             }
         }
+        logins.check(uses.stream().anyMatch(it -> it.driver == null && System.nanoTime() - it.began > TICK.toNanos()));
         var overdue = roundTrips.values().stream()
                 .filter(it -> it.needsProbe(losses.containsKey(it.source)))
                 .toList();
