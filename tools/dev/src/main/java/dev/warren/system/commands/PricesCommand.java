@@ -72,9 +72,16 @@ public final class PricesCommand extends WritingCommand {
                             paramLabel = "HEADING",
                             description = "Ignore this column, even if it looks like dates or prices. Repeatable.")
                     @Nullable
-                    List<String> ignored)
+                    List<String> ignored,
+            @Option(
+                            names = "--sheet",
+                            paramLabel = "NAME",
+                            description = "Read this sheet of a workbook that has several with prices.")
+                    @Nullable
+                    String sheet)
             throws IOException {
-        List<Price> prices = new PriceFile(zone, ignored == null ? List.of() : ignored, err()::println).read(file);
+        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, sheet, err()::println).contents(file);
+        List<Price> prices = contents.prices();
         if (dry) {
             new PriceFile(zone).write(prices, out());
             return 0;
@@ -94,6 +101,12 @@ public final class PricesCommand extends WritingCommand {
                 .distinct()
                 .filter(it -> !articles.containsKey(it))
                 .toList();
+        // A row with only a SKU looks like a heading, but its price may just have been forgotten.
+        var doubtful = others.stream()
+                .filter(it -> alone && contents.passedOver().contains(it))
+                .toList();
+        doubtful.forEach(it -> err().printf("Kept the prices of %s, which is in the file without a price.%n", it));
+        others = others.stream().filter(it -> !doubtful.contains(it)).toList();
         if (alone) {
             others.forEach(sku -> done(() -> door.delete("/prices?" + parameter("sku", Optional.of(sku)))));
         }

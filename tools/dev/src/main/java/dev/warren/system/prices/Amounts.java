@@ -3,14 +3,18 @@ package dev.warren.system.prices;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Type;
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
@@ -28,6 +32,12 @@ final class Amounts {
 
     private static final Map<Character, Pattern> BY_DECIMAL_MARK = Map.of(
             '.', Pattern.compile(NUMBER.formatted(",", "\\.")), ',', Pattern.compile(NUMBER.formatted("\\.", ",")));
+
+    /** A formatted number always has a decimal point, whatever the language of the spreadsheet. */
+    private static final Pattern SHOWN =
+            Pattern.compile("(\\D*?)((?:\\d{1,3}(?:[, '’]\\d{2,3}){1,6}|\\d{0,18})(?:\\.\\d+)?(?<=\\d))(\\D*)");
+
+    private static final Map<CurrencyUnit, Set<String>> NAMES = new ConcurrentHashMap<>();
 
     /** @param currency a code in upper case */
     record Written(Cell amount, String currency) {}
@@ -74,7 +84,7 @@ final class Amounts {
                 .strip();
         Optional<BigDecimal> value;
         if (written.amount().type() == Type.NUMBER) {
-            value = Optional.of(new BigDecimal(text).stripTrailingZeros());
+            value = shownNumber(written.amount(), currency);
         } else if (AMBIGUOUS.matcher(number).matches()) {
             value = parse(number, decimalMark(number, currency));
         } else {
@@ -86,6 +96,43 @@ final class Amounts {
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "amount must be an unambiguous number in %s with at most %s decimal places but was \"%s\""
                                         .formatted(currency, currency.getDecimalPlaces(), text))));
+    }
+
+    /** Returns the number that a cell shows. Any text around it must be the currency. */
+    private static Optional<BigDecimal> shownNumber(Cell cell, CurrencyUnit currency) {
+        var stored = new BigDecimal(cell.stored());
+        Matcher parts = SHOWN.matcher(cell.plain());
+        if (stored.signum() <= 0 || !parts.matches()) {
+            return Optional.of(stored).filter(it -> it.signum() <= 0);
+        }
+        String unit = (parts.group(1) + parts.group(3)).replaceAll("[.,]?[-–]|\\s", "");
+        if (!unit.isEmpty() && !isNameOf(unit, currency)) {
+            throw new IllegalArgumentException(
+                    "amount must be in %s but is shown as \"%s\". Correct the cell's format or the currency."
+                            .formatted(currency, cell.plain()));
+        }
+        return Optional.of(new BigDecimal(parts.group(2).replaceAll("[^\\d.]", "")).stripTrailingZeros());
+    }
+
+    private static boolean isNameOf(String unit, CurrencyUnit currency) {
+        return NAMES.computeIfAbsent(currency, Amounts::names).contains(withoutDots(unit));
+    }
+
+    private static Set<String> names(CurrencyUnit currency) {
+        return Stream.concat(
+                        Stream.of(currency.getCode(), currency.toCurrency().getDisplayName(Locale.US)),
+                        Locale.availableLocales()
+                                .filter(it ->
+                                        currency.getCountryCodes().contains(it.getCountry()) || it.equals(Locale.US))
+                                .map(currency::getSymbol))
+                .map(Amounts::withoutDots)
+                .collect(Collectors.toSet());
+    }
+
+    private static String withoutDots(String unit) {
+        return Normalizer.normalize(unit, Normalizer.Form.NFKC)
+                .replaceAll("[. ]", "")
+                .toUpperCase(Locale.ROOT);
     }
 
     private char decimalMark(String number, CurrencyUnit currency) {

@@ -11,11 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.poi.ss.util.CellReference;
+import org.jspecify.annotations.Nullable;
 
 /** Assigns the columns of a table to the values of a price, and accounts for all other columns. */
 final class Columns {
+    private static final Pattern WRONG_SEPARATOR =
+            Pattern.compile("[,;|\\t] ?[A-Z]{3} ?[,;|\\t]|[;|\\t]\\d|^[^ ,]+,\\d");
+
     private final Table table;
     private final List<String> confirmed;
     private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
@@ -73,18 +81,51 @@ final class Columns {
         return own.isEmpty() ? currencyOfHeading : Amounts.code(own);
     }
 
-    /** @throws IllegalArgumentException if a cell has no usable value, or the row contradicts the header */
-    void check(Row row) {
-        for (Field field : Field.values()) {
-            if (cell(row, field).type() == Type.ERROR) {
-                throw new IllegalArgumentException("%s must be a value but was %s. Enter the value in the cell."
-                        .formatted(field, cell(row, field).text()));
-            }
+    /** Returns whether a row is a heading, a note or a repeated header, and so cannot hold a price. */
+    boolean isLayout(Row row) {
+        if (indexes.values().stream()
+                .allMatch(it -> row.cell(it).plain().equals(table.headings().get(it)))) {
+            return true;
         }
+        List<Cell> filled = row.cells().values().stream()
+                .filter(it -> it.type() != Type.MERGED)
+                .toList();
+        boolean isOneText = filled.size() == 1
+                && filled.getFirst().type() == Type.TEXT
+                && cell(row, Field.AMOUNT).type() != Type.NUMBER
+                && !filled.getFirst().text().matches("[-\\d.,'’\\p{Z}\\p{Sc}]+")
+                && !WRONG_SEPARATOR.matcher(filled.getFirst().text()).find();
+        return isOneText
+                || Stream.of(Field.values()).allMatch(it -> cell(row, it).equals(Cell.EMPTY));
+    }
+
+    /** Reads one value of a row, and names the cell of a worksheet in any error. */
+    <T extends @Nullable Object> T read(Row row, Field field, Function<Cell, T> reader) {
+        Cell cell = cell(row, field);
+        try {
+            if (cell.type() == Type.ERROR || cell.type() == Type.MERGED) {
+                throw new IllegalArgumentException(
+                        "%s must be a value but was %s. Enter the value in the cell.".formatted(field, cell.text()));
+            }
+            return reader.apply(cell);
+        } catch (IllegalArgumentException e) {
+            throw table.isWorksheet() && indexes.containsKey(field)
+                    ? new IllegalArgumentException("%s (cell %s)".formatted(e.getMessage(), address(row, field)), e)
+                    : e;
+        }
+    }
+
+    String address(Row row, Field field) {
+        return CellReference.convertNumToColString(indexes.getOrDefault(field, 0)) + row.number();
+    }
+
+    /** @throws IllegalArgumentException if the row contradicts the header */
+    String checkedCurrency(Row row) {
         if (!currencyOfHeading.isEmpty() && !currency(row).equals(currencyOfHeading)) {
             throw new IllegalArgumentException("currency must be %s, as in the heading of the amounts, but was \"%s\""
                     .formatted(currencyOfHeading, currency(row)));
         }
+        return currency(row);
     }
 
     /**
@@ -107,10 +148,18 @@ final class Columns {
         if (!ignored.isEmpty()) {
             notes.accept("Ignored columns: %s.".formatted(names(List.copyOf(ignored))));
         }
+        // A row with several cells may be a price in the wrong columns.
+        List<Row> rows = table.rows().stream()
+                .filter(it -> !isLayout(it)
+                        || it.cells().values().stream()
+                                        .filter(cell -> cell.type() != Type.MERGED)
+                                        .count()
+                                > 1)
+                .toList();
         var errors = new ArrayList<String>();
         for (int column : ignored) {
             if (!isConfirmed(column)) {
-                Resemblance.of(heading(column), column, table.rows())
+                Resemblance.of(heading(column), column, rows)
                         .map(it ->
                                 ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
                                                 + " To import it, rename it to %5$s. To ignore it, add --ignore-column '%6$s'.")

@@ -72,7 +72,7 @@ final class CsvFile {
                 }
             }
             boolean hasTitle = lines.subList(0, above).stream().anyMatch(it -> !it.matches("[\\s,;|\"]*|sep=."));
-            return new Table(headings, rows, hasTitle);
+            return new Table(headings, rows, hasTitle, false);
         }
     }
 

@@ -41,6 +41,11 @@ record Resemblance(boolean isDate, Row row) {
     private static final Pattern PRICE_HEADING = Pattern.compile(
             "price|preis|prix|precio|prezzo|prijs|amount|cost|sale|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp");
 
+    private static final Pattern MEASURE_HEADING = Pattern.compile(
+            "weight|gewicht|poids|^peso|^(kg|g|lbs?|oz|cm|mm|ml)$|length|width|height|depth|l[ae]e?nge|breite|hoe?he|longueur|largeur|hauteur"
+                    + "|volume|inhalt|size|gro?e?sse|taille|stock|bestand|quantit|qty|menge|rating|alcohol|^(ean|gtin|upc|isbn|barcode)"
+                    + "|^(vat|tax|mwst|ust|tva|iva|btw)(rate|satz)?$");
+
     static Optional<Resemblance> of(Heading heading, int column, List<Row> rows) {
         List<Row> filled = rows.stream()
                 .filter(it -> it.cell(column).plain().chars().anyMatch(Character::isDigit))
@@ -51,14 +56,18 @@ record Resemblance(boolean isDate, Row row) {
                 || DATE_HEADING.matcher(heading.letters()).find();
         boolean namesPrices = heading.names(Field.AMOUNT)
                 || PRICE_HEADING.matcher(heading.letters()).find();
-        boolean areDayNumbers = filled.stream()
-                .allMatch(it -> DATE_AS_NUMBER.matcher(it.cell(column).text()).matches());
+        boolean isMeasure = MEASURE_HEADING.matcher(heading.letters()).find();
+        boolean areDayNumbers = !isMeasure
+                && filled.stream()
+                        .allMatch(it ->
+                                DATE_AS_NUMBER.matcher(it.cell(column).stored()).matches());
         for (Row row : filled) {
             Cell cell = row.cell(column);
             if (namesDates || areDayNumbers || DATE.matcher(cell.plain()).find()) {
                 return Optional.of(new Resemblance(true, row));
             }
-            if (namesPrices || PRICE.matcher(cell.plain()).matches()) {
+            boolean isQuantity = isMeasure && cell.plain().matches("[-\\d.,'’ ]+");
+            if (namesPrices || (!isQuantity && PRICE.matcher(cell.plain()).matches())) {
                 return Optional.of(new Resemblance(false, row));
             }
         }

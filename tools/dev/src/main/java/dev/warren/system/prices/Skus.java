@@ -38,7 +38,7 @@ final class Skus {
     static String read(Cell cell) {
         String text = cell.text();
         if (cell.type() == Type.DATE
-                || (cell.type() == Type.NUMBER && text.length() > 15)
+                || (cell.type() == Type.NUMBER && cell.stored().length() > 15)
                 || ROUNDED.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     "sku must be text but was converted to \"%s\". Format the column as text and enter the SKU again."

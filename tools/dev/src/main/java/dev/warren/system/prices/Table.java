@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param rows the rows below the header that are not empty
  * @param hasTitle whether there is text above the header
  */
-record Table(List<String> headings, List<Row> rows, boolean hasTitle) {
+record Table(List<String> headings, List<Row> rows, boolean hasTitle, boolean isWorksheet) {
     /** The header must be within this many lines from the top. */
     static final int HEADER_LINES = 20;
 
@@ -26,11 +26,22 @@ record Table(List<String> headings, List<Row> rows, boolean hasTitle) {
         TEXT,
         NUMBER,
         DATE,
+        /** The cell is covered by one to its left. */
+        MERGED,
         /** The cell has no usable value, and its text describes why. */
         ERROR
     }
 
-    record Cell(Type type, String text) {
+    /**
+     * @param text as the spreadsheet shows it, except for a date
+     * @param stored of a number: its digits before any format is applied
+     */
+    record Cell(Type type, String text, String stored) {
+
+        Cell(Type type, String text) {
+            this(type, text, text);
+        }
+
         private static final Pattern PADDING =
                 Pattern.compile("^[\\p{Z}\\p{Cf}\\s]+|(?<![\\p{Z}\\p{Cf}\\s])[\\p{Z}\\p{Cf}\\s]+\\z");
         private static final Pattern SPACE = Pattern.compile("\\p{Z}");

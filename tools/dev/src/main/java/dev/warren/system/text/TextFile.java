@@ -44,12 +44,16 @@ public record TextFile(Path path) {
      * @throws LocalException {@code NO_SUCH_FILE}, or {@code FILE_UNREADABLE} with the line and the reason
      */
     public void each(Lines lines) {
+        eachIndented((line, number) -> lines.accept(line.strip(), number));
+    }
+
+    private void eachIndented(Lines lines) {
         requireFile();
         int number = 0;
         try (var reader = open()) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 number++;
-                String text = line.replace(BYTE_ORDER_MARK, "").strip();
+                String text = line.replace(BYTE_ORDER_MARK, "").stripTrailing();
                 if (text.indexOf(UNREADABLE) >= 0 || text.indexOf('\0') >= 0) {
                     throw unreadable(number, "is not UTF-8 or UTF-16 text. Save the file as UTF-8 text.", null);
                 }
@@ -73,6 +77,13 @@ public record TextFile(Path path) {
         if (text.isEmpty()) {
             throw empty();
         }
+        return text.toString();
+    }
+
+    /** Like {@link #read}, but each line keeps its indentation. */
+    public String readIndented() {
+        var text = new StringBuilder();
+        eachIndented((line, number) -> text.append(line).append('\n'));
         return text.toString();
     }
 

@@ -27,7 +27,7 @@ class ColumnsTest {
     private Path folder;
 
     private List<Price> read(String text, String... ignored) throws IOException {
-        return new PriceFile(ZoneOffset.UTC, List.of(ignored), notes::add)
+        return new PriceFile(ZoneOffset.UTC, List.of(ignored), null, notes::add)
                 .read(Files.writeString(folder.resolve("prices.csv"), text));
     }
 
@@ -92,6 +92,33 @@ class ColumnsTest {
                 .hasMessageContaining("looks like %s (line 3: \"%s\")".formatted(kind, value))
                 .hasMessageContaining("--ignore-column '%s'".formatted(heading));
         assertThat(read(file, heading)).contains(JAM);
+    }
+
+    @Test
+    void a_weight_is_no_price_unless_it_has_a_currency() throws IOException {
+        assertThat(read("sku;currency;amount;Weight (kg);Stock\nJAM;EUR;4;0,45;45000"))
+                .containsExactly(JAM);
+        assertThatThrownBy(() -> read("sku;currency;amount;Weight\nJAM;EUR;4;3 €"))
+                .hasMessageContaining("looks like prices");
+    }
+
+    @Test
+    void headings_notes_and_repeated_headers_are_reported_and_passed_over() throws IOException {
+        assertThat(
+                        read(
+                                "sku;currency;amount;Name\nSpreads\nsku;currency;amount\nJAM;EUR;4\n;;;Valid in 2033, from 4.90 EUR"))
+                .containsExactly(JAM);
+        assertThat(notes)
+                .filteredOn(it -> it.startsWith("Passed over"))
+                .hasSize(3)
+                .contains("Passed over line 2, which has no price: \"Spreads\".");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TEA;EUR;", "TEA;;;Green tea", ";;4,50", "4711", "TEA,EUR,5"})
+    void a_row_that_may_be_a_price_is_not_passed_over(String row) {
+        assertThatThrownBy(() -> read("sku;currency;amount;Name\nJAM;EUR;4\n" + row))
+                .hasMessageContaining("line 3");
     }
 
     @Test

@@ -23,6 +23,9 @@ import org.joda.money.Money;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class XlsxFileTest {
     private final List<String> notes = new ArrayList<>();
@@ -34,7 +37,7 @@ class XlsxFileTest {
     }
 
     private List<Price> read() {
-        return new PriceFile(ZoneOffset.UTC, List.of(), notes::add).read(file);
+        return new PriceFile(ZoneOffset.UTC, List.of(), null, notes::add).read(file);
     }
 
     /** Reads a sheet with prices for JAM and TEA, after the change. */
@@ -67,12 +70,12 @@ class XlsxFileTest {
     }
 
     @Test
-    void numbers_and_dates_are_read_by_their_stored_values() throws IOException {
+    void numbers_and_dates_are_read_whatever_their_language() throws IOException {
         var prices = read(sheet -> {
             sheet.value(1, 0, 42);
             sheet.style(1, 0).format("00000").set();
             sheet.value(1, 2, 0.1 + 0.2);
-            sheet.style(1, 2).format("#,##0.00 \"dollars\";[Red]0").set();
+            sheet.style(1, 2).format("#,##0.00 \"Euro\";[Red]0").set();
             date(sheet, 1, 4);
             sheet.value(2, 1, "BHD");
             sheet.value(2, 2, 1.125);
@@ -85,6 +88,62 @@ class XlsxFileTest {
         assertThat(notes).containsExactly("Ignored sheet: \"Cover\".");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            42            | "ART-"0000         | ART-0042
+            1234          | 000\\-000          | 001-234
+            123456        | 00"."00"."00       | 12.34.56
+            10.1          | 0.00               | 10.10
+            42            | "No. "General      | No. 42
+            7             | \\K0" A"           | K7 A
+            4006381333931 | General            | 4006381333931
+            4006381333931 | 0                  | 4006381333931
+            """)
+    void a_sku_is_read_as_it_is_shown(double stored, String format, String sku) throws IOException {
+        assertThat(read(sheet -> number(sheet, 0, stored, format)).getFirst().sku())
+                .isEqualTo(sku);
+    }
+
+    @Test
+    void the_format_of_a_text_can_complete_a_sku() throws IOException {
+        assertThat(read(sheet -> sheet.style(1, 0).format("\"ART-\"@").set())
+                        .getFirst()
+                        .sku())
+                .isEqualTo("ART-JAM");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            1234.565 | #,##0.00                                           | EUR 1234.57
+            1.005    | 0.00                                               | EUR 1.01
+            0.5      | #.00                                               | EUR 0.50
+            12.5     | 0",-"                                              | EUR 13.00
+            1250     | #,##0.00\\ [$€-407];[Red]\\-#,##0.00\\ [$€-407]    | EUR 1250.00
+            12.5     | _-* #,##0.00\\ "€"_-;\\-* #,##0.00\\ "€"_-;_-* "-"??\\ "€"_-;_-@_- | EUR 12.50
+            12.5     | _-[$£-809]* #,##0.00_-;\\-[$£-809]* #,##0.00_-;_-[$£-809]* "-"??_-;_-@_- | GBP 12.50
+            12.5     | "$"#,##0.00_);[Red]\\("$"#,##0.00\\)               | CAD 12.50
+            12.5     | #,##0.00\\ "zł"                                    | PLN 12.50
+            12.5     | [$CHF]\\ #,##0.00                                  | CHF 12.50
+            1200     | [$¥-411]#,##0                                      | JPY 1200
+            """)
+    void an_amount_is_read_as_it_is_shown(double stored, String format, String money) throws IOException {
+        var prices = read(sheet -> {
+            sheet.value(1, 1, money.substring(0, 3));
+            number(sheet, 2, stored, format);
+        });
+
+        assertThat(prices.getFirst().price()).isEqualTo(Money.parse(money));
+        assertThat(notes.stream().anyMatch(it -> it.startsWith("Reading cell C2")))
+                .isEqualTo(stored != Money.parse(money).getAmount().doubleValue());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"[$$-409]0.00", "0.00\\ \"USD\"", "0.0,\"k\"", "0%", "0.00E+00", "0.00\" per 100 g\"", "0.000"})
+    void an_amount_that_is_shown_as_something_else_is_refused_with_its_cell(String format) {
+        assertRefused(sheet -> number(sheet, 2, 1250.125, format), "(cell C2)");
+    }
+
     @Test
     void a_cell_that_does_not_store_what_it_shows_is_refused() {
         assertRefused(sheet -> sheet.value(1, 2, 1.125), "line 2: amount must be");
@@ -93,16 +152,54 @@ class XlsxFileTest {
         assertRefused(sheet -> sheet.formula(2, 4, "TODAY()"), "line 3: until must be a value but was a formula");
         assertRefused(
                 sheet -> {
-                    date(sheet, 1, 4);
-                    sheet.range(1, 4, 2, 4).merge();
+                    date(sheet, 1, 3);
+                    sheet.range(1, 3, 1, 4).merge();
                 },
-                "line 3: until must be a value but was a merged cell");
+                "line 2: until must be a value but was a merged cell");
     }
 
     @Test
-    void dates_in_an_ignored_column_and_prices_on_a_second_sheet_are_refused() {
+    void a_merged_value_applies_to_its_rows_and_a_merged_note_is_passed_over() throws IOException {
+        var prices = read(sheet -> {
+            date(sheet, 1, 4);
+            sheet.range(1, 4, 2, 4).merge();
+            sheet.value(4, 0, "Prices include VAT");
+            sheet.range(4, 0, 5, 7).merge();
+            sheet.getWorkbook().newWorksheet("Terms").range(1, 2, 2, 3).merge();
+        });
+
+        assertThat(prices)
+                .extracting(Price::until)
+                .containsOnly(Instant.parse("2033-05-02T00:00:00Z"))
+                .hasSize(2);
+        assertThat(notes).contains("Passed over line 5, which has no price: \"Prices include VAT\".");
+    }
+
+    @Test
+    void the_user_chooses_among_several_sheets() {
+        assertRefused(
+                sheet -> {
+                    Worksheet sale = sheet.getWorkbook().newWorksheet("Sale");
+                    fill(sale);
+                    sale.value(1, 0, "PIE");
+                },
+                "[Prices, Sale] all contain prices. Choose one with --sheet");
+
+        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), "Sale", notes::add).read(file))
+                .extracting(Price::sku)
+                .contains("PIE");
+        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), "sales", notes::add).read(file))
+                .hasMessageContaining("The sheets are [Cover, Prices, Sale]");
+    }
+
+    private static void number(Worksheet sheet, int column, double stored, String format) {
+        sheet.value(1, column, stored);
+        sheet.style(1, column).format(format).set();
+    }
+
+    @Test
+    void dates_in_an_ignored_column_are_refused() {
         assertRefused(sheet -> date(sheet, 2, 7), "\"#8\" would be ignored, but it looks like dates");
-        assertRefused(sheet -> fill(sheet.getWorkbook().newWorksheet("Sale")), "[Prices, Sale] all contain prices");
     }
 
     @Test
