@@ -32,6 +32,7 @@ public final class StartupArchive {
     public static List<String> flags(BuiltJar program, String name, boolean isFirst) {
         Path target = program.target();
         Path archive = target.resolve(name + ".jsa");
+        deleteIfMoved(archive);
         if (isFirst && Files.exists(archive)) {
             deleteIfOlder(archive, target);
         }
@@ -40,6 +41,21 @@ public final class StartupArchive {
                 isFirst ? "-XX:+AutoCreateSharedArchive" : "-XX:-AutoCreateSharedArchive",
                 // What is unfit for it, or it for what, is no news.
                 "-Xlog:cds*=off");
+    }
+
+    /** The JVM accepts an archive from another folder, and then fails on the sealed packages in it. */
+    private static void deleteIfMoved(Path archive) {
+        Path origin = archive.resolveSibling(archive.getFileName() + ".origin");
+        String here = archive.toAbsolutePath().normalize().toString();
+        try {
+            if (Files.isDirectory(archive.resolveSibling(""))
+                    && !(Files.exists(origin) && Files.readString(origin).equals(here))) {
+                Files.deleteIfExists(archive);
+                Files.writeString(origin, here);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(origin + " could not be read or written", e);
+        }
     }
 
     /** The JVM would not use what is older than a jar, and not replace it either. */

@@ -3,6 +3,7 @@ package dev.warren.system.commands;
 import dev.warren.local.Folders;
 import dev.warren.local.LocalException;
 import dev.warren.local.Together;
+import dev.warren.system.launcher.CacheWriter;
 import dev.warren.system.launcher.ContainerBroker;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -105,8 +105,9 @@ public final class Down implements Callable<Integer> {
         // --forget keeps the caches, because they belong to the build.
         List<Service> recorded = parts.services().recording(state);
         stopServices(state);
-        // The broker mostly waits while it stops.
-        var caches = CompletableFuture.supplyAsync(() -> createCaches(recorded), Thread::startVirtualThread);
+        if (!recorded.isEmpty()) {
+            new CacheWriter(home).start(state, recorded);
+        }
         parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
         if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
             stop("mail sink", () -> parts.mail().stop(state.mail()));
@@ -121,21 +122,10 @@ public final class Down implements Callable<Integer> {
         }
         file.delete();
         if (!recorded.isEmpty()) {
-            steps.step("AOT caches", caches::join);
+            steps.step(
+                    "AOT caches", () -> "written in the background within a minute, once per build, for faster starts");
         }
         System.out.println("Warren is down.");
-    }
-
-    /** A failure is only reported, because a service also starts without its cache. */
-    private String createCaches(List<Service> recorded) {
-        try {
-            long created = recorded.parallelStream()
-                    .filter(parts.services()::createCache)
-                    .count();
-            return created + " created, once per build, for faster starts";
-        } catch (LocalException e) {
-            return String.valueOf(e.getMessage());
-        }
     }
 
     private void stopServices(State state) {
@@ -153,7 +143,7 @@ public final class Down implements Callable<Integer> {
     private List<String> stopTogether(List<Instance> running, State state) {
         List<String> killed = Collections.synchronizedList(new ArrayList<>());
         Together.run(running.stream().map(instance -> () -> {
-            if (!parts.services().stop(state.run(instance))) {
+            if (!parts.services().shutDown(instance, state)) {
                 killed.add(instance.label());
             }
         }));

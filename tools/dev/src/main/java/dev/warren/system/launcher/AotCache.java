@@ -50,6 +50,19 @@ record AotCache(Path folder, Path jar) {
                 .isPresent();
     }
 
+    /** Whether the service has shut down, and its JVM is only writing the recording. */
+    boolean isWritingRecording() {
+        try {
+            return Files.readString(progress(), StandardCharsets.ISO_8859_1).contains("Rewriting and linking classes");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private Path progress() {
+        return folder.resolve("recording.log");
+    }
+
     /** @param isFirst whether this is the service's first instance; only that one records */
     List<String> flags(boolean isFirst) {
         Path cache = file("cache");
@@ -61,7 +74,11 @@ record AotCache(Path folder, Path jar) {
         }
         Folders.delete(folder);
         PrivateFile.createFolders(folder);
-        return List.of(RECORD, "-XX:AOTConfiguration=" + file("recording"), QUIET);
+        return List.of(
+                RECORD,
+                "-XX:AOTConfiguration=" + file("recording"),
+                QUIET,
+                "-Xlog:aot=info:file=\"%s\"::filecount=0".formatted(progress()));
     }
 
     boolean hasRecording() {
@@ -98,6 +115,7 @@ record AotCache(Path folder, Path jar) {
             throw new UncheckedIOException(partial + " could not be renamed", e);
         } finally {
             Folders.delete(recording);
+            Folders.delete(progress());
         }
     }
 

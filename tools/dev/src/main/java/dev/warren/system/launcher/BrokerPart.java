@@ -122,7 +122,7 @@ public final class BrokerPart {
     /** The queues of services that were there before and do not belong to the system any more. */
     List<String> absent(State state) {
         Set<String> present = state.all().stream()
-                .map(service -> service.described().participant().queue())
+                .flatMap(service -> service.described().participant().queues().keySet().stream())
                 .collect(Collectors.toSet());
         return admin(state.broker()).queues(state.broker().vhost()).stream()
                 .map(QueueView::name)

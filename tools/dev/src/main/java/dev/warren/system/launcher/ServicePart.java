@@ -117,7 +117,7 @@ public final class ServicePart {
         return arguments;
     }
 
-    private static List<String> jvmFlags() {
+    static List<String> jvmFlags() {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
         arguments.addAll(COMPILING_LESS);
@@ -292,6 +292,20 @@ public final class ServicePart {
         return run.process().stop(AotCache.isRecording(run.process()) ? STOP.plus(WRITE_RECORDING) : STOP);
     }
 
+    /** Like {@link #stop}, but leaves a JVM behind that is only writing its recording. */
+    public boolean shutDown(Instance instance, State state) {
+        ServiceRun run = state.run(instance);
+        if (AotCache.isRecording(run.process())) {
+            AotCache cache = AotCache.of(instance.service().program(home));
+            ProcessHandle.of(run.process().pid()).ifPresent(ProcessHandle::destroy);
+            if (Await.until(
+                    STOP, () -> cache.isWritingRecording() || !run.process().isAlive())) {
+                return true;
+            }
+        }
+        return stop(run);
+    }
+
     /** Returns the services whose running first instance records its run for an AOT cache. */
     public List<Service> recording(State state) {
         return state.instances().stream()
@@ -299,20 +313,5 @@ public final class ServicePart {
                         && AotCache.isRecording(state.run(instance).process()))
                 .map(Instance::service)
                 .toList();
-    }
-
-    /**
-     * Creates the AOT cache of a service that was {@link #recording} and has stopped.
-     *
-     * @return false if there is no recording of the current jars
-     * @throws LocalException {@code CACHE_NOT_CREATED}
-     */
-    public boolean createCache(Service service) {
-        AotCache cache = AotCache.of(service.program(home));
-        if (!cache.hasRecording()) {
-            return false;
-        }
-        cache.create(jvmFlags());
-        return true;
     }
 }

@@ -48,6 +48,7 @@ public final class Startup {
                 .forEach(service -> needed.put(service.port(), service.label()));
         PortHolder.requireFree(needed);
 
+        var caches = new CacheWriter(parts.home());
         boolean stripeIsMissing = parts.stripe().isMissing();
         try (GuestRegistration registration = parts.services().watchRegistrations(scale)) {
             var database = inBackground(this::ensureDatabase);
@@ -60,7 +61,7 @@ public final class Startup {
                     undo.starting(() -> parts.stripe().start(state), StripePart::stop);
                 }
             });
-            var services = CompletableFuture.allOf(database, mail, brokerAddress)
+            var services = CompletableFuture.allOf(database, mail, brokerAddress, inBackground(caches::await))
                     .thenRunAsync(
                             () -> missing.stream()
                                     .filter(it -> !it.service().isGuest())
@@ -76,6 +77,9 @@ public final class Startup {
             }
             if (stripeIsMissing) {
                 steps.step(StripePart.NAME, () -> after(mail, StripePart.URL::toString));
+            }
+            if (caches.isRunning()) {
+                steps.step("AOT caches", () -> after(services, () -> "written since the last ./warren down"));
             }
             join(services);
             // A custom service may not retry its connection to the broker.

@@ -20,7 +20,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +54,7 @@ public record DescribedService(
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
     private static final Pattern TYPE = Pattern.compile("[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+\\.v[1-9][0-9]*");
 
+    private static final Pattern HANDLER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
     private static final Pattern COMMAND = Pattern.compile("(?s).*\\S.*");
 
     private static final ObjectMapper YAML =
@@ -167,12 +171,13 @@ public record DescribedService(
             @Nullable String name,
             @Nullable String noun,
             Set<String> consumes,
+            Map<String, Set<String>> handlers,
             Set<String> publishes,
             Set<String> answers,
             boolean database,
             @Nullable String run) {
 
-        static final Words NONE = new Words(null, null, Set.of(), Set.of(), Set.of(), false, null);
+        static final Words NONE = new Words(null, null, Set.of(), Map.of(), Set.of(), Set.of(), false, null);
 
         static final String EXAMPLE = """
                 name: points-service
@@ -184,13 +189,20 @@ public record DescribedService(
 
         Words {
             consumes = Objects.requireNonNullElse(consumes, Set.of());
+            handlers = Objects.requireNonNullElse(handlers, Map.of());
             answers = Objects.requireNonNullElse(answers, Set.of());
             publishes = Objects.requireNonNullElse(publishes, Set.of());
         }
 
         static Words in(Path file) {
             try {
-                return YAML.readValue(new TextFile(file).read(), Words.class);
+                // Only the key handlers is nested. Without it, careless indentation does no harm.
+                String flat = new TextFile(file).read();
+                return YAML.readValue(
+                        flat.lines().anyMatch(it -> it.startsWith("handlers:"))
+                                ? new TextFile(file).readIndented()
+                                : flat,
+                        Words.class);
             } catch (UnrecognizedPropertyException e) {
                 String known = Stream.of(Words.class.getRecordComponents())
                         .map(RecordComponent::getName)
@@ -218,7 +230,25 @@ public record DescribedService(
             requireOwn(file, "answers", answers, itsNoun);
             String command = require(file, "a run command", run, COMMAND, "python3 points.py");
             return new DescribedService(
-                    folder, new Participant(itsName, itsNoun, consumes, answers), publishes, database, command);
+                    folder,
+                    withHandlers(file, new Participant(itsName, itsNoun, consumes, answers)),
+                    publishes,
+                    database,
+                    command);
+        }
+
+        private Participant withHandlers(Path file, Participant service) {
+            var queues = new HashMap<>(service.queues());
+            var consumed = new HashSet<>(consumes);
+            handlers.forEach((handler, listed) -> {
+                Set<String> types = Objects.requireNonNullElse(listed, Set.of());
+                types.forEach(type -> require(file, "event types", type, TYPE, "order.confirmed.v1"));
+                queues.put(
+                        service.handlerQueue(require(file, "handler names", handler, HANDLER, "saga.checkout")), types);
+                consumed.addAll(types);
+            });
+            return new Participant(
+                    service.name(), service.noun(), consumed, answers, false, false, queues, service.routes());
         }
 
         private static void requireOwn(Path file, String verb, Set<String> types, String noun) {

@@ -49,6 +49,9 @@ class AotCacheTest {
     void the_first_instance_records_and_all_start_from_the_cache_until_a_jar_changes() throws IOException {
         assertThat(cache.flags(false)).isEmpty();
         assertThat(run(cache.flags(true))).contains("running");
+        assertThat(cache.isWritingRecording())
+                .as("this JDK logs the text that ./warren down waits for")
+                .isTrue();
         cache.create(JVM_FLAGS);
 
         assertThat(cache.hasRecording()).isFalse();

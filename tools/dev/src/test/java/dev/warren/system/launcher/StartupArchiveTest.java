@@ -25,8 +25,19 @@ class StartupArchiveTest {
         Path target = Files.createDirectories(project.resolve("order-service/target"));
         Files.createDirectories(target.resolve("lib"));
         library = written(target.resolve("lib/edge.jar"), 1);
-        archive = written(target.resolve("order-service.jsa"), 2);
         program = new BuiltJar(project, project.resolve("copies"), "order-service");
+        StartupArchive.flags(program, true);
+        archive = written(target.resolve("order-service.jsa"), 2);
+    }
+
+    @Test
+    void a_moved_project_discards_it() throws Exception {
+        Path moved = Files.createDirectory(project.resolve("moved"));
+        Files.move(project.resolve("order-service"), moved.resolve("order-service"));
+
+        StartupArchive.flags(new BuiltJar(moved, moved.resolve("copies"), "order-service"), false);
+
+        assertThat(moved.resolve("order-service/target/order-service.jsa")).doesNotExist();
     }
 
     private static Path written(Path file, int second) throws Exception {

@@ -55,6 +55,16 @@ class DescribedServiceTest {
     }
 
     @Test
+    void the_saga_example_has_a_queue_for_its_saga() {
+        Participant example =
+                DescribedService.in(Path.of("../../examples/saga")).participant();
+
+        assertThat(example.queues().get("shop.handler.saga.checkout.events"))
+                .containsExactlyInAnyOrder("shop.done.v1", "shop.refused.v1");
+        assertThat(example.consumes()).contains("shop.done.v1", "shop.ship.v1");
+    }
+
+    @Test
     void what_maven_builds_describes_itself() throws IOException {
         write("pom.xml", pom);
         assertThatThrownBy(() -> DescribedService.in(folder)).hasMessageStartingWith("NOT_BUILT: " + folder);
@@ -91,7 +101,7 @@ class DescribedServiceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name: stock, noun: item, run: ./stock, hear: a.b.v1       | supports the keys name, noun, consumes, publishes, answers, database, run but contains the unknown key hear
+            name: stock, noun: item, run: ./stock, hear: a.b.v1       | supports the keys name, noun, consumes, handlers, publishes, answers, database, run but contains the unknown key hear
             name: Stock, noun: item, run: ./stock                     | must specify a name such as points-service but has Stock
             name: stock, run: ./stock                                 | must specify an event prefix (the key noun) such as points but has null
             name: stock, noun: item, run: ./stock, consumes: confirmed   | must specify event types such as order.confirmed.v1 but has confirmed
