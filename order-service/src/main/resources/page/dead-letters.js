@@ -16,6 +16,9 @@ const FORECAST_TIMEOUT_MILLIS = 120_000;
 export const causeOf = (reason) =>
   reason.slice(0, 300).split(/[\w-]*\d[\w-]*/).reduce((longest, part) => (part.length > longest.length ? part : longest));
 
+/** Returns a text that is true for all dead letters of a group. */
+const labelOf = (letters) => (letters.every((it) => it.reason === letters[0].reason) ? letters[0].reason : `… ${causeOf(letters[0].reason).trim()} …`);
+
 /** @param serviceNames returns a promise of the services that have dead letters */
 export function deadLetterSource(api, serviceNames) {
   const base = (service) => `/services/${encodeURIComponent(service)}/dead-letters`;
@@ -59,7 +62,7 @@ export function deadLetterSource(api, serviceNames) {
   async function groupsOf(service) {
     const {items, more} = await parked(service, {}, MAX_PER_GROUP);
     return [...Map.groupBy(items, ({type, reason}) => query({service, type, reason: causeOf(reason) || null}))]
-      .map(([key, letters]) => ({...letters[0], key, handler: service, count: letters.length, more}));
+      .map(([key, letters]) => ({...letters[0], key, reason: labelOf(letters), handler: service, count: letters.length, more}));
   }
 
   /** Ids begin with the time and serve as cursors, so one cursor pages through all services. */
@@ -72,6 +75,8 @@ export function deadLetterSource(api, serviceNames) {
     const items = pages.flatMap((it) => it.items).sort(newestFirst).filter((it) => !end || newestFirst(it, end.items.at(-1)) <= 0);
     return {items, nextCursor: end?.nextCursor, warnings};
   }
+
+  const members = async (group) => (await parked(groupOf(group).service, groupOf(group).filter, Infinity)).items.map((it) => it.id);
 
   const discard = (id, reason) => api.delete(`${at(id)}?${query({reason})}`);
 
@@ -93,15 +98,18 @@ export function deadLetterSource(api, serviceNames) {
       const {service, filter} = groupOf(group);
       return api.get(`${base(service)}/forecast?${query({...filter, force})}`, FORECAST_TIMEOUT_MILLIS).then((it) => ({failing: {}, ...it}));
     },
-    async redriveGroup(group, force) {
+    async selection(group) {
+      const ids = await members(group);
+      return {count: ids.length, token: ids};
+    },
+    async redriveGroup(group, force, ids) {
+      if (String(await members(group)) !== String(ids)) throw new Error("The messages have changed since they were counted. Start the action again.");
       const {service, filter} = groupOf(group);
       return owned(service, await api.post(`${base(service)}/redrive?${query({...filter, force})}`));
     },
-    async discardGroup(group, reason) {
-      const {service, filter} = groupOf(group);
-      const oldest = (await parked(service, filter, Infinity)).items.slice(-MAX_PER_GROUP);
-      for (const {id} of oldest) await discard(id, reason);
-      return {discarded: oldest.length};
+    async discardGroup(group, reason, ids) {
+      for (const id of ids) await discard(id, reason);
+      return {discarded: ids.length};
     },
     progress: async (id) => ({...await api.get(at(id, "redrives/")), id}),
   };

@@ -23,9 +23,11 @@ const CONNECTION = {
 
 let isPaused = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
+const maySimulate = ({isOperator, simulated}) => isOperator && simulated;
+
 export function liveView({session, feed, counted}) {
-  const samples = session.isOperator && sampleOrders();
-  const tour = session.isOperator && guidedTour();
+  const samples = maySimulate(session) && sampleOrders();
+  const tour = maySimulate(session) && guidedTour();
   let inProgress = [];
   let latest = [];
 
@@ -77,8 +79,8 @@ function legend(counted) {
     !isPaused && (sampled === 1 ? "Each dot is an order in slow motion." : `The dots show 1 order in ${sampled}, in slow motion.`));
 }
 
-function latestOrders(orders, {isOperator}) {
-  if (orders.length === 0) return empty("No orders yet", isOperator ? "Place some sample orders, or start the tour." : "New orders appear here.", "box");
+function latestOrders(orders, session) {
+  if (orders.length === 0) return empty("No orders yet", maySimulate(session) ? "Place some sample orders, or start the tour." : "New orders appear here.", "box");
   return h("ul", {class: "latest"}, orders.map((order) => h("li", {"data-key": order.id},
     h("a", {href: link(`orders/${order.id}`)}, h("div", null, mono(shortId(order.id)), detail(money(order.total))), stageBadge(order)))));
 }

@@ -8,7 +8,7 @@ import {NARROW, NODE_HEIGHT, NODE_WIDTH, roundedPath, WIDE} from "./map-layout.j
 /** An order that has waited for a shorter time is in progress, not stuck. */
 const STUCK_MILLIS = 5000;
 
-export const currentLayout = () => (matchMedia("(max-width: 640px)").matches ? NARROW : WIDE);
+export const currentLayout = () => (matchMedia("(max-width: 820px)").matches ? NARROW : WIDE);
 
 /** @param stages the counts of the nodes at which orders wait, from GET /page/api/stages */
 export function sagaMap(counted, stages) {

@@ -114,7 +114,12 @@ final class Description {
     void requireReadableEvents() {
         var routes = participant().routes();
         if (!(codec instanceof JacksonCodec(CheckedCodec checked))) {
-            genericTypes.values().forEach(it -> log.warn("An EventCodec reads {} without its type arguments", it));
+            genericTypes
+                    .values()
+                    .forEach(it -> log.warn(
+                            "An EventCodec reads {} without its type arguments, so its generic fields may get the wrong types."
+                                    + " Use an event class that is not generic",
+                            it));
             return;
         }
         for (Class<?> event : consumed) {
@@ -221,9 +226,10 @@ final class Description {
             }
             boolean sharesTransactions = handler.execution().batchSize() > 1;
             if (!first.execution().equals(handler.execution())
+                    || !first.limits().equals(handler.limits())
                     || (sharesTransactions && !Objects.equals(first.transactions(), handler.transactions()))) {
                 throw new IllegalArgumentException(
-                        "Handler %s has different concurrency, batching or transactions for %s and %s; make them equal, or use two names"
+                        "Handler %s has different concurrency, batching, limits or transactions for %s and %s; make them equal, or use two names"
                                 .formatted(handler.name(), first.type(), handler.type()));
             }
         }
@@ -251,7 +257,8 @@ final class Description {
                 handler.retries(),
                 handler.timeout(),
                 body,
-                handler.transactions());
+                handler.transactions(),
+                handler.limits());
     }
 
     void requireHandlers() {

@@ -36,8 +36,9 @@ public @interface Event {
     boolean plainSubject() default false;
 
     /**
-     * Whether the journal, a RabbitMQ stream, keeps these events and their bodies for a week. Turn it off for personal
-     * data. Such an event cannot be replayed, and it waits in the outbox until a consumer's queue is bound.
+     * Whether the journal, a RabbitMQ stream, keeps these events and their bodies. It keeps at most a week and at most
+     * 5 GB of events, whichever limit is reached first. Turn it off for personal data. Such an event cannot be
+     * replayed, and it waits in the outbox until a consumer's queue is bound.
      */
     boolean journal() default true;
 

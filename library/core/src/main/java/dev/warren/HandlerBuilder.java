@@ -2,6 +2,7 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.limit.Limits;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
@@ -57,6 +58,7 @@ public final class HandlerBuilder<E> {
     private @Nullable Retries retries;
     private @Nullable Duration timeout;
     private @Nullable Transactions ownTransactions;
+    Limits limits = Limits.NONE;
 
     HandlerBuilder(@Nullable String name, Class<E> event) {
         if (name != null && !NAME.matcher(name).matches()) {
@@ -101,8 +103,8 @@ public final class HandlerBuilder<E> {
     /**
      * Handles several events in one transaction. A batch contains only events that have already arrived; the handler
      * never waits for more. If one event fails, the batch is rolled back and each event is handled again individually,
-     * so use batches only if the handler has no side effects outside the database. Ordered events and non-transactional
-     * handlers cannot use batches.
+     * so use batches only if the handler has no side effects outside the database. A batch of ordered events has
+     * at most one for each subject. Non-transactional handlers cannot use batches.
      *
      * @param size the maximum number of events in a transaction, from 1 to 10,000; the default is 1
      * @param time the time after which no more events are added to the transaction, from 1 ms to 1 minute
@@ -140,6 +142,29 @@ public final class HandlerBuilder<E> {
         return this;
     }
 
+    /**
+     * Starts at most this many messages in each period, counted separately in each instance. The others wait on the
+     * broker and use no attempts. The handler gets a dedicated queue, and cannot use batches.
+     *
+     * @param messages from 1 to 1,000,000
+     * @param period from 1 ms to 1 minute
+     */
+    public HandlerBuilder<E> rateLimit(int messages, Duration period) {
+        limits = limits.withRate(messages, period);
+        return this;
+    }
+
+    /**
+     * Stops calling the handler in an instance in which ten different messages have failed without a success in between.
+     * Those failures do not count as attempts. Messages then wait, and one is tried every five seconds until one
+     * succeeds. An exception that is not retried, such as {@link dev.warren.messaging.NonRetryableException}, never
+     * opens the breaker. The handler gets a dedicated queue, and cannot use batches.
+     */
+    public HandlerBuilder<E> circuitBreaker() {
+        limits = limits.withCircuitBreaker();
+        return this;
+    }
+
     Class<E> event() {
         return event;
     }
@@ -167,19 +192,27 @@ public final class HandlerBuilder<E> {
         } else {
             throw invalid(type, "needs exactly one of transactional(…) and nonTransactional(…)");
         }
-        if (batchSize > 1 && (outside != null || ordered)) {
-            throw invalid(
-                    type,
-                    "cannot use batches, because %s; remove the batch size"
-                            .formatted(ordered ? "its event is ordered" : "it has no transaction"));
+        if (batchSize > 1 && outside != null) {
+            throw invalid(type, "cannot use batches, because it has no transaction; remove the batch size");
+        }
+        if (batchSize > 1 && !limits.isEmpty()) {
+            throw invalid(type, "cannot use batches with a rate limit or a circuit breaker; remove the batch size");
         }
         if (ownTransactions != null && outside != null) {
             throw invalid(type, "has no transaction; remove transactions(…)");
         }
-        int threads = outside == null ? concurrency : Math.max(1, concurrency);
+        int threads = outside == null && limits.isEmpty() ? concurrency : Math.max(1, concurrency);
         var execution = new Execution(outside == null, threads, batchSize, batchTime);
         return new HandlerDefinition(
-                name, type, ordered, execution, retries == null ? usual : retries, timeout, body, ownTransactions);
+                name,
+                type,
+                ordered,
+                execution,
+                retries == null ? usual : retries,
+                timeout,
+                body,
+                ownTransactions,
+                limits);
     }
 
     private IllegalArgumentException invalid(String type, String problem) {

@@ -84,11 +84,7 @@ public final class HeldEvents {
             return Optional.empty();
         }
         var recipient = Recipient.of(participant, properties);
-        UUID inboxId = row.id("inbox_id");
-        UUID event = Predecessors.ids(properties).stream()
-                .filter(id -> recipient.inboxId(id).equals(inboxId))
-                .findFirst()
-                .orElse(inboxId);
+        UUID event = Predecessors.awaited(recipient, properties, row.id("inbox_id"));
         return Optional.of(new Wait(recipient, new Awaited(event, row.time("held_at"))));
     }
 

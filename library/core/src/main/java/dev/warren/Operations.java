@@ -2,9 +2,17 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.search.MessageKeys;
+import dev.warren.internal.search.Search;
+import dev.warren.internal.search.SearchIndex;
+import dev.warren.internal.search.StoredMessages;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
+import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.migrations.BackgroundIndex;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Programs;
@@ -23,6 +31,8 @@ public final class Operations {
     private final OperatorLog log;
     private final DeadLetterGroups deadLetterGroups;
     private final BackgroundIndex causeIndex;
+    private final Search search;
+    private final Messaging messaging;
 
     Operations(Description description, Messaging messaging, List<HandlerDefinition> handlers) {
         var infrastructure = messaging.infrastructure();
@@ -38,7 +48,48 @@ public final class Operations {
                 DeadLetterGroups.INDEX_DEFINITION,
                 infrastructure.database(),
                 messaging.configuration().migrations());
-        causeIndex.start();
+        var keys = new MessageKeys(subjects(description));
+        var index = new SearchIndex(
+                infrastructure.database(),
+                keys,
+                infrastructure.clock(),
+                messaging.configuration().migrations(),
+                causeIndex);
+        var messages = new StoredMessages(participant, infrastructure.database(), keys, infrastructure.clock());
+        search = new Search(index, messages, sagas.names());
+        this.messaging = messaging;
+        index.start();
+    }
+
+    private static MessageKeys.Decoder subjects(Description description) {
+        var participant = description.participant();
+        var contract = description.contract();
+        var messages = new EventMessages<>(participant, contract);
+        Events events = description.events();
+        if (events.definitions().isEmpty()) {
+            // The subjects of a hand-written contract are UUIDs, which the header shows.
+            return (properties, body) -> null;
+        }
+        return (properties, body) -> {
+            boolean isReceived =
+                    PlainMessages.isIdentified(properties) || !contract.types().contains(properties.getType());
+            Object event = isReceived
+                    ? messages.read(properties, body).event()
+                    : contract.read()
+                            .apply(
+                                    properties.getType(),
+                                    Encodings.asJson(properties, body).orElse(body));
+            return events.definition(event.getClass()).subject().apply(event);
+        };
+    }
+
+    public Search search() {
+        return search;
+    }
+
+    /** Returns empty for a service with a decider. */
+    public Optional<Handlers> handlers() {
+        return messaging.handlers();
     }
 
     public String service() {
@@ -72,6 +123,6 @@ public final class Operations {
     }
 
     void close() {
-        causeIndex.close();
+        search.index().close();
     }
 }

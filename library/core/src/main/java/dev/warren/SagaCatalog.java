@@ -10,6 +10,7 @@ import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.StepsProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,6 +70,10 @@ final class SagaCatalog {
             throw new IllegalArgumentException(
                     "The effect %s has two handlers. Remove one, or rename one effect".formatted(effect.name()));
         }
+    }
+
+    Collection<EffectHandler> effects() {
+        return effects.values();
     }
 
     boolean isEmpty() {

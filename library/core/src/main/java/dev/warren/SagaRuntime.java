@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.internal.decider.Envelopes;
 import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.limit.Guard;
 import dev.warren.internal.saga.SagaInterceptors;
 import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Commands;
@@ -19,7 +20,7 @@ import dev.warren.saga.store.SagaTransactions;
 import dev.warren.saga.store.StoredSaga;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 final class SagaRuntime implements SagaTransactions.Outgoing {
 
     final Sagas operations;
+    final SagaReleaseCheck release;
 
     private final Description service;
     private final Messaging messaging;
@@ -45,7 +47,11 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
                 messaging.configuration().effectConcurrency(),
                 programs.definitions(),
                 new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
+        service.sagas.effects().forEach(it -> services.calls().limit(it.name(), it.limits()));
+        services.calls().guards().forEach(it -> it.measure(infrastructure.meters()));
         engine = new SagaEngine(programs, infrastructure.clock(), services);
+        release = new SagaReleaseCheck(
+                new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
         table = new SagaTable(engine, infrastructure.meters());
         transactions = new SagaTransactions(engine, table, this);
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
@@ -64,13 +70,8 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         return messaging;
     }
 
-    List<String> checkRelease(Connection transaction) throws SQLException {
-        var problems = new ReleaseCheck(engine.programs(), service.sagas.removed)
-                .beforeStart(transaction, engine.clock().instant());
-        if (problems.isEmpty() && !service.sagas.isEmpty()) {
-            engine.services().definitions().register(transaction);
-        }
-        return problems;
+    Collection<Guard> guards() {
+        return engine.services().calls().guards();
     }
 
     @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider

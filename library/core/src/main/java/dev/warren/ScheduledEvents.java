@@ -10,6 +10,7 @@ import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -17,29 +18,35 @@ import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the messages in the outbox that are not due yet. All methods block on the database. Thread-safe. */
+/** Lists the messages in the outbox. All methods block on the database. Thread-safe. */
 @API(status = INTERNAL)
 public final class ScheduledEvents {
 
     /** A retry is addressed to the service's own exchange, and a recurring event has a name-based id (version 3). */
     private static final String KIND = """
-            case when exchange = ? then 'RETRY'
+            case when said_at <= ? then 'UNSENT' when exchange = ? then 'RETRY'
                  when get_byte(uuid_send(id), 6) >> 4 = 3 then 'RECURRING' else 'DELAYED' end""";
 
     /** {@code claimed_at} precedes the due time by a fixed amount, and has an index. */
     private static final String PAGE = """
             select id, properties, said_at, claimed_at from /*warren.*/outbox
-            where said_at > ? and %s = ? and claimed_at >= ? and (claimed_at, id) > (?, ?)
+            where %s = ? and claimed_at between ? and ? and (claimed_at, id) > (?, ?)
             order by claimed_at, id limit ?""".formatted(KIND);
 
-    private static final String CANCEL =
-            "delete from /*warren.*/outbox where id = ? and said_at > ? and " + KIND + " = 'DELAYED'";
+    private static final String CANCEL = "delete from /*warren.*/outbox where id = ? and " + KIND + " = 'DELAYED'";
+
+    /** A message that the broker has refused is claimed ahead by less than this. */
+    private static final Duration LONGEST_POSTPONED = Duration.ofMinutes(2);
+
+    private static final Instant NEVER = Instant.parse("+200000-01-01T00:00:00Z");
 
     public enum Kind {
         DELAYED,
         RECURRING,
         /** A failed or postponed message that waits for its next attempt. */
-        RETRY
+        RETRY,
+        /** A message that is due, and that the broker has not confirmed. */
+        UNSENT
     }
 
     /** A place in the list. */
@@ -72,6 +79,7 @@ public final class ScheduledEvents {
                 service.ownExchange(),
                 kind,
                 after.time(),
+                kind == Kind.UNSENT ? clock.instant().plus(LONGEST_POSTPONED) : NEVER,
                 after.time(),
                 after.id(),
                 limit);

@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.internal.check.StartupCheck;
 import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.limit.Guard;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.events.EventMessages;
@@ -11,6 +12,7 @@ import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.requests.Requests;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,7 +71,7 @@ final class ServiceParts {
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
-                sagas::checkRelease));
+                sagas.release::beforeStart));
     }
 
     void answerRequests() {
@@ -102,6 +104,10 @@ final class ServiceParts {
 
     Map<String, Object> health() {
         var health = messaging.health();
+        var guards = new ArrayList<>(sagas.guards());
+        messaging.handlers().ifPresent(it -> guards.addAll(it.guards()));
+        Guard.describe(guards, health);
+        sagas.release.describe(health);
         if (check != null) {
             check.describe(health);
         }
@@ -147,6 +153,7 @@ final class ServiceParts {
         if (operations != null) {
             operations.close();
         }
+        sagas.release.close();
         repeats.close();
         commits.close();
         if (check != null) {

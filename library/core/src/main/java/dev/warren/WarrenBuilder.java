@@ -12,6 +12,7 @@ import dev.warren.internal.check.StartupCheck;
 import dev.warren.internal.json.CheckedCodec;
 import dev.warren.internal.json.EventTypes;
 import dev.warren.internal.json.Jackson2Codec;
+import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
@@ -37,8 +38,6 @@ import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -258,10 +257,10 @@ public final class WarrenBuilder {
     }
 
     /**
-     * Runs the check that {@link #start()} makes of stored sagas, for use before a deployment. It needs only the
-     * {@link #database}, reads every active instance once, and changes nothing.
+     * Checks before a deployment that this release can continue the stored sagas. It needs only the {@link #database},
+     * and changes nothing. It reads every active instance, whereas {@link #start()} waits only for a sample.
      *
-     * @return why the start would be refused, each reason with its number of instances; empty if it would not
+     * @return the problems, each with its number of instances; empty if there are none
      */
     public List<String> checkSagas() throws SQLException {
         return Sql.transact(engine.tables(), storedSagas()::problems);
@@ -382,8 +381,9 @@ public final class WarrenBuilder {
 
     /**
      * Makes a new service consume past events. On its first start, the service handles the events in the journal (a
-     * RabbitMQ stream that keeps published events for a week) and then continues with its queue. By default, a service
-     * receives only the events that are published after its queue was bound.
+     * RabbitMQ stream that keeps at most a week and at most 5 GB of published events, whichever limit is reached first)
+     * and then continues with its queue. By default, a service receives only the events that are published after its
+     * queue was bound.
      */
     public WarrenBuilder catchesUp() {
         service.catchesUp = true;
@@ -450,20 +450,10 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** Makes the codec read a generic event class with these type arguments. */
+    /** Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it. */
     @API(status = API.Status.INTERNAL)
-    public void readsAs(ParameterizedType event) {
-        Type other = service.genericTypes.putIfAbsent((Class<?>) event.getRawType(), event);
-        if (other != null && !other.getTypeName().equals(event.getTypeName())) {
-            throw new IllegalArgumentException("one event cannot be read as both %s and %s. Use a class for each"
-                    .formatted(other.getTypeName(), event.getTypeName()));
-        }
-    }
-
-    /** Names the listener in an error about its event class. */
-    @API(status = API.Status.INTERNAL)
-    public void listensTo(Class<?> event, String listener) {
-        service.listeners.put(event, listener);
+    public void listeners(List<Listener> listeners) {
+        new ListenerHandlers(this, service).addAll(listeners);
     }
 
     /** Refuses the event classes that {@link #start()} would refuse. */

@@ -56,10 +56,6 @@ class HandlerBuilderTest {
         assertRefused(it -> it.handler(Job.class, job -> job.concurrency(0)), "concurrency must be 1..1000 but was 0");
         assertRefused(
                 it -> it.handler(
-                        Step.class, step -> step.batch(2, Duration.ofSeconds(1)).transactional(NOTHING)),
-                "its event is ordered");
-        assertRefused(
-                it -> it.handler(
                         Job.class, job -> job.batch(2, Duration.ofSeconds(1)).nonTransactional((event, message) -> {})),
                 "no transaction");
         assertRefused(

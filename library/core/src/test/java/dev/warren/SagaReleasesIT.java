@@ -155,6 +155,38 @@ class SagaReleasesIT {
                                 .hasMessageContaining("\"voucher\""));
     }
 
+    /** Leaves 2,001 waiting instances, of which the copies have the numbers 1 to 2,000 as keys, from old to new. */
+    private void storeMany() throws Exception {
+        try (Warren warren = run(old)) {
+            start(warren, old, ORDER);
+        }
+        workshop.execute("""
+                insert into warren_sagas (saga, key, status, step, since, deadline, data, progress, history)
+                select saga, n, status, step, since + n * interval '1 ms', deadline, data, progress, history
+                from warren_sagas, generate_series(1, 2000) as n""");
+        ageHeartbeats();
+    }
+
+    @Test
+    void a_release_that_would_strand_many_instances_is_refused_with_their_number() throws Exception {
+        storeMany();
+
+        assertThatThrownBy(() -> run(SagaDefinition.of("order", Order.class, Order::id)
+                        .step("note", s -> s.publish(Note.class, it -> new Note(it.id())))))
+                .hasMessageContaining("2001 active instances");
+    }
+
+    @Test
+    void an_instance_outside_the_sample_is_reported_after_the_start() throws Exception {
+        storeMany();
+        workshop.execute("update warren_sagas set data = '{\"id\":{}}' where key = '1000'");
+
+        Warren next = run(withStep);
+
+        await().untilAsserted(() ->
+                assertThat(next.health().get("storedSagas")).asString().contains("1 active instance"));
+    }
+
     @Test
     void a_running_instance_of_the_previous_warren_keeps_its_idempotency_key() throws Exception {
         var saga = saga("order").step("pay", s -> s.call(PAY, it -> it).timeout(ofMinutes(5)));

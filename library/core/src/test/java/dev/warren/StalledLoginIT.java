@@ -1,34 +1,35 @@
 package dev.warren;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import com.zaxxer.hikari.HikariDataSource;
-import java.net.Socket;
-import java.net.URI;
-import java.util.concurrent.FutureTask;
-import javax.net.ServerSocketFactory;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.postgresql.ds.PGSimpleDataSource;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AutoClose;
-import dev.warren.local.Await;
-import java.util.concurrent.CompletableFuture;
-import dev.warren.internal.jdbc.ConnectionWatchdog;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.warren.local.Door;
-import java.util.concurrent.Executors;
-import dev.warren.messaging.database.Failures;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import java.sql.SQLException;
-import dev.warren.messaging.database.Sql;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.local.Await;
+import dev.warren.local.Door;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.slf4j.LoggerFactory;
 
 /** The database accepts a connection, and stops answering before the login is complete. */
 @Tag("slow")
@@ -51,7 +52,8 @@ class StalledLoginIT {
             stallsNext.set(true);
 
             assertThatThrownBy(() -> Sql.select(direct, "select 1", row -> true))
-                    .isInstanceOfSatisfying(SQLException.class, e -> assertThat(Failures.of(e)).isEqualTo(Failures.OUTAGE));
+                    .isInstanceOfSatisfying(
+                            SQLException.class, e -> assertThat(Failures.of(e)).isEqualTo(Failures.OUTAGE));
             assertThat(Sql.select(direct, "select 1", row -> true)).hasSize(1);
         } finally {
             ended.complete(null);
@@ -103,7 +105,9 @@ class StalledLoginIT {
                 if (stallsNext.getAndSet(false)) {
                     ended.join();
                 } else {
-                    Thread.ofVirtual().start(new FutureTask<>(() -> server.getInputStream().transferTo(client.getOutputStream())));
+                    Thread.ofVirtual()
+                            .start(new FutureTask<>(
+                                    () -> server.getInputStream().transferTo(client.getOutputStream())));
                     client.getInputStream().transferTo(server.getOutputStream());
                 }
             } catch (IOException e) {

@@ -5,9 +5,11 @@ import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.deadletters.RefusedException;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +24,16 @@ final class Api {
 
     Api(Supplier<Warren> service) {
         this.service = service;
-        routes.putAll(ServiceRoutes.ALL);
-        routes.putAll(DeadLetterRoutes.ALL);
-        routes.putAll(SagaRoutes.ALL);
-        routes.putAll(EventRoutes.ALL);
+        Stream.of(
+                        ServiceRoutes.ALL,
+                        SearchRoutes.ALL,
+                        DeadLetterRoutes.ALL,
+                        BulkRoutes.ALL,
+                        SagaRoutes.ALL,
+                        SagaRepairRoutes.ALL,
+                        EventRoutes.ALL)
+                .flatMap(List::stream)
+                .forEach(route -> routes.put(route.name(), route));
     }
 
     private record Session(String service, String user, boolean mayChange, Map<String, String> csrfHeaders) {}
@@ -35,6 +43,7 @@ final class Api {
         String name = request.method() + " " + id.replaceFirst("{id}");
         Warren warren = warren();
         if (name.equals("GET session")) {
+            Parameters.of(request).requireOnly(name, List.of());
             return Json.response(
                     200,
                     new Session(
@@ -48,6 +57,7 @@ final class Api {
             throw Problem.notFound("The console's API has no route " + name);
         }
         Parameters parameters = Parameters.of(request);
+        parameters.requireOnly(name, route.parameters());
         if (id.reset().find()) {
             parameters.values().put("id", id.group());
         }
@@ -75,7 +85,7 @@ final class Api {
 
     private static ConsoleResponse answer(String name, Call.Route route, Call call) {
         try {
-            return Json.response(200, route.answer(call));
+            return Json.response(200, route.answer().to(call));
         } catch (RefusedException e) {
             throw switch (e.reason()) {
                 case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));

@@ -3,6 +3,7 @@ package dev.warren.console;
 import dev.warren.Operations;
 import dev.warren.Warren;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -14,8 +15,19 @@ record Call(Warren warren, Parameters parameters, String actor) {
 
     /** Returns the body of the response. */
     @FunctionalInterface
-    interface Route {
-        Object answer(Call call) throws SQLException, InterruptedException;
+    interface Answer {
+        Object to(Call call) throws SQLException, InterruptedException;
+    }
+
+    /**
+     * @param name the method and the path
+     * @param parameters all that it accepts
+     */
+    record Route(String name, Answer answer, List<String> parameters) {
+
+        Route(String name, Answer answer, String... parameters) {
+            this(name, answer, List.of(parameters));
+        }
     }
 
     Operations operations() {

@@ -1,17 +1,20 @@
 package dev.warren.console;
 
-import static dev.warren.messaging.deadletters.DeadLetterGroups.MOST_COUNTED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.console.Call.Route;
+import dev.warren.internal.search.Cause;
+import dev.warren.internal.search.SearchIndex;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.deadletters.DeadLetterGroups.Member;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
-import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.RefusedException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,29 +22,38 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for dead letters. Several are selected by {@code group}, or else by {@code type} and {@code reason}. */
+/** The routes that list dead letters, and those for a single one. */
 final class DeadLetterRoutes {
 
-    static final Map<String, Call.Route> ALL = Map.ofEntries(
-            Map.entry("GET dead-letters", DeadLetterRoutes::list),
-            Map.entry("GET dead-letters/groups", DeadLetterRoutes::groups),
-            Map.entry("GET dead-letters/redrives/{id}", call -> letters(call).findRedrive(call.id())),
-            Map.entry("GET dead-letters/{id}", call -> view(call, letters(call).find(call.id()))),
-            Map.entry("POST dead-letters/forecast", DeadLetterRoutes::forecastSeveral),
-            Map.entry("POST dead-letters/redrive", DeadLetterRoutes::redriveSeveral),
-            Map.entry("POST dead-letters/discard", DeadLetterRoutes::discardGroup),
-            Map.entry("POST dead-letters/{id}/forecast", DeadLetterRoutes::forecast),
-            Map.entry("POST dead-letters/{id}/redrive", DeadLetterRoutes::redrive),
-            Map.entry("POST dead-letters/{id}/edit", DeadLetterRoutes::edit),
-            Map.entry("POST dead-letters/{id}/discard", DeadLetterRoutes::discard));
+    static final List<Route> ALL = List.of(
+            new Route(
+                    "GET dead-letters", DeadLetterRoutes::list, "group", "status", "type", "reason", "cursor", "limit"),
+            new Route("GET dead-letters/groups", DeadLetterRoutes::groups, "cursor", "limit"),
+            new Route("GET dead-letters/{id}", call -> view(call, letters(call).find(call.id()))),
+            new Route("POST dead-letters/{id}/forecast", DeadLetterRoutes::forecast, "force"),
+            new Route("POST dead-letters/{id}/redrive", DeadLetterRoutes::redrive, "force"),
+            new Route(
+                    "POST dead-letters/{id}/edit",
+                    DeadLetterRoutes::edit,
+                    "version",
+                    "body",
+                    "messageId",
+                    "type",
+                    "contentType",
+                    "headers"),
+            new Route("POST dead-letters/{id}/discard", DeadLetterRoutes::discard, "reason"));
 
     /** AMQP's limit for a property and for the name of a header. */
     private static final int LONGEST_NAME = 255;
 
-    /** Without the index, each group on a page reads all parked dead letters. */
-    private static final int MOST_WITHOUT_INDEX = 5_000;
+    /** Enough for a few thousand new dead letters. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
-    /** The key is a text, because JavaScript would round a number of 64 bits. */
+    /**
+     * @param key a text, because JavaScript would round a number of 64 bits
+     * @param reason true for each member
+     * @param more whether there may be dead letters that are not counted yet
+     */
     private record GroupView(
             String key,
             String handler,
@@ -51,61 +63,59 @@ final class DeadLetterRoutes {
             boolean more,
             Instant lastFailedAt) {
 
-        static GroupView of(DeadLetterGroups.Group it) {
+        static GroupView of(DeadLetterGroups.Group it, boolean more) {
+            String reason = it.count() == 1 ? it.reason() : Cause.label(it.reason());
             return new GroupView(
-                    Long.toString(it.key()),
-                    it.handler(),
-                    it.type(),
-                    it.reason(),
-                    it.count(),
-                    it.count() == MOST_COUNTED,
-                    it.lastFailedAt());
+                    Long.toString(it.key()), it.handler(), it.type(), reason, it.count(), more, it.lastFailedAt());
         }
     }
 
-    private record ForecastView(long matching, long handled, Map<String, Long> failing, long skipped, String summary) {
-
-        static ForecastView of(Forecast it) {
-            return new ForecastView(it.matching(), it.handled(), it.failing(), it.skipped(), it.toString());
-        }
-    }
+    /** A dead letter in a list. */
+    record Listed(@JsonUnwrapped Member letter, @Nullable String subject) {}
 
     private DeadLetterRoutes() {}
 
-    private static Page<Member> list(Call call) throws SQLException {
+    private static Page<Listed> list(Call call) throws SQLException {
         int limit = call.parameters().limit();
         Optional<UUID> below = call.parameters().uuid("cursor");
-        Optional<Long> group = call.parameters().number("group");
+        Optional<Long> group = BulkRoutes.group(call, "type", "reason");
+        boolean isComplete = group.isEmpty() || areGrouped(call);
         List<Member> rows = group.isPresent()
                 ? grouped(call).members(group.get(), below.orElse(null), limit + 1)
                 : letters(call).list(filter(call), below, limit + 1).stream()
                         .map(Member::of)
                         .toList();
-        return Page.of(rows, limit, Member::id);
+        return Page.of(withSubjects(call, rows), limit, last -> last.letter().id())
+                .indexed(isComplete);
+    }
+
+    static List<Listed> withSubjects(Call call, List<Member> letters) throws SQLException {
+        var subjects = call.operations()
+                .search()
+                .messages()
+                .subjectsOfDeadLetters(letters.stream().map(Member::id).toList());
+        return letters.stream().map(it -> new Listed(it, subjects.get(it.id()))).toList();
     }
 
     private static Page<GroupView> groups(Call call) throws SQLException {
         int limit = call.parameters().limit();
-        requireIndexIfLarge(call);
-        var rows = grouped(call).list(call.parameters().number("cursor").orElse(Long.MAX_VALUE), limit + 1);
-        return Page.of(rows.stream().map(GroupView::of).toList(), limit, last -> Long.parseLong(last.key()) - 1);
+        int offset = call.parameters()
+                .between("cursor", 0, Integer.MAX_VALUE - limit)
+                .orElse(0);
+        boolean isComplete = areGrouped(call);
+        var rows = grouped(call).list(offset, limit + 1).stream()
+                .map(it -> GroupView.of(it, !isComplete))
+                .toList();
+        return Page.of(rows, limit, last -> offset + limit).indexed(isComplete);
     }
 
-    /** Otherwise each refresh of the page would start a query that occupies the database for minutes. */
-    private static void requireIndexIfLarge(Call call) throws SQLException {
-        long parked = letters(call).parked();
-        if (parked > MOST_WITHOUT_INDEX && !call.operations().causeIndex().isReady()) {
-            throw new Problem(
-                    503,
-                    "INDEX_NOT_READY",
-                    ("Grouping %s dead letters requires the index %s, which is not ready. Try again in a minute."
-                                    + " If the index cannot be built, the service's log explains why")
-                            .formatted(parked, DeadLetterGroups.INDEX));
-        }
+    /** Assigns new dead letters to their groups, and returns whether none is left. */
+    static boolean areGrouped(Call call) throws SQLException {
+        return call.operations().search().index().catchUp(SearchIndex.Table.DEAD_LETTERS, CATCH_UP);
     }
 
     /** A forecast is audited because it runs handlers, whose work outside the transaction is not rolled back. */
-    private static ForecastView forecast(Call call) throws SQLException, InterruptedException {
+    private static BulkRoutes.ForecastView forecast(Call call) throws SQLException, InterruptedException {
         boolean force = force(call);
         DeadLetter letter = letters(call).find(call.id());
         if (letter.status() != DeadLetter.Status.PARKED) {
@@ -114,51 +124,15 @@ final class DeadLetterRoutes {
                     "Dead letter %s is %s. Only a parked one has a forecast".formatted(letter.id(), letter.status()));
         }
         call.operations().log().record("FORECAST", "dead letter " + letter.id(), call.actor());
-        return ForecastView.of(grouped(call).forecast(List.of(letter.id()), force));
-    }
-
-    private static ForecastView forecastSeveral(Call call) throws SQLException, InterruptedException {
-        boolean force = force(call);
-        Optional<Long> group = call.parameters().number("group");
-        Filter filter = filter(call);
-        call.operations().log().record("FORECAST", "dead letters", call.actor());
-        return ForecastView.of(
-                group.isPresent()
-                        ? grouped(call).forecast(grouped(call).oldest(group.get(), MOST_COUNTED), force)
-                        : letters(call).forecast(filter, force));
+        return BulkRoutes.ForecastView.of(grouped(call).forecast(List.of(letter.id()), force));
     }
 
     private static DeadLetterView redrive(Call call) throws SQLException {
         return view(call, letters(call).redrive(call.id(), force(call), call.actor()));
     }
 
-    private static Object redriveSeveral(Call call) throws SQLException {
-        Optional<Long> group = call.parameters().number("group");
-        return group.isPresent()
-                ? grouped(call).redrive(group.get(), force(call), call.actor())
-                : letters(call).redrive(filter(call), force(call), call.actor());
-    }
-
     private static DeadLetterView discard(Call call) throws SQLException {
         return view(call, letters(call).discard(call.id(), call.parameters().text("reason"), call.actor()));
-    }
-
-    private static Object discardGroup(Call call) throws SQLException {
-        String reason = call.parameters().text("reason");
-        long group = Parameters.required("group", call.parameters().number("group"));
-        int discarded = 0;
-        for (UUID id : grouped(call).oldest(group, MOST_COUNTED)) {
-            try {
-                letters(call).discard(id, reason, call.actor());
-                discarded++;
-            } catch (RefusedException e) {
-                // Another operator has dealt with this one in the meantime, so it is not counted.
-                if (e.reason() != RefusedException.Reason.NOT_PARKED) {
-                    throw e;
-                }
-            }
-        }
-        return Map.of("discarded", discarded);
     }
 
     private static DeadLetterView edit(Call call) throws SQLException {
@@ -184,10 +158,17 @@ final class DeadLetterRoutes {
     }
 
     private static DeadLetterView view(Call call, DeadLetter letter) throws SQLException {
-        return DeadLetterView.of(letter, letters(call).auditLog(letter.id()));
+        return DeadLetterView.of(
+                letter,
+                call.operations()
+                        .search()
+                        .messages()
+                        .subjectsOfDeadLetters(List.of(letter.id()))
+                        .get(letter.id()),
+                letters(call).auditLog(letter.id()));
     }
 
-    private static Filter filter(Call call) {
+    static Filter filter(Call call) {
         Parameters given = call.parameters();
         return new Filter(
                 given.constant("status", DeadLetter.Status.class), given.optional("type"), given.optional("reason"));

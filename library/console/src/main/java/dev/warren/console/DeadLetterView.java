@@ -23,6 +23,7 @@ record DeadLetterView(
         UUID id,
         String messageId,
         @Nullable String type,
+        @Nullable String subject,
         String reason,
         String handler,
         long attempts,
@@ -47,7 +48,7 @@ record DeadLetterView(
             String actor,
             @Nullable String note) {}
 
-    static DeadLetterView of(DeadLetter letter, List<Audit.Entry> auditLog) {
+    static DeadLetterView of(DeadLetter letter, @Nullable String subject, List<Audit.Entry> auditLog) {
         var body = DisplayedBody.of(letter);
         Map<String, Object> received = Headers.of(letter.properties());
         var headers = new TreeMap<String, String>();
@@ -58,6 +59,7 @@ record DeadLetterView(
                 letter.id(),
                 letter.messageId(),
                 letter.type(),
+                subject,
                 letter.reason(),
                 letter.handler(),
                 letter.attempts(),

@@ -1,27 +1,80 @@
 package dev.warren.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.HeldEvents;
 import dev.warren.ScheduledEvents;
 import dev.warren.ScheduledEvents.Position;
+import dev.warren.console.Call.Route;
+import dev.warren.internal.search.StoredMessages;
+import dev.warren.internal.search.WaitingMessage;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.deadletters.DisplayedBody;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** The routes for delayed, recurring and held events. */
+/** The routes for the messages in the outbox, and for held events. */
 final class EventRoutes {
 
-    static final Map<String, Call.Route> ALL = Map.of(
-            "GET scheduled", EventRoutes::scheduled,
-            "POST scheduled/{id}/cancel", EventRoutes::cancel,
-            "GET held", EventRoutes::held,
-            "POST held/{id}/skip", EventRoutes::skip);
+    static final List<Route> ALL = List.of(
+            new Route("GET scheduled", EventRoutes::scheduled, "kind", "cursor", "limit"),
+            new Route("GET scheduled/{id}", call -> find(call, false)),
+            new Route("POST scheduled/{id}/cancel", EventRoutes::cancel),
+            new Route("GET held", EventRoutes::held, "cursor", "limit"),
+            new Route("GET held/{id}", call -> find(call, true)),
+            new Route("POST held/{id}/skip", EventRoutes::skip));
 
     private static final int MOST_HELD = 100_000;
 
+    private record Scheduled(
+            @JsonUnwrapped ScheduledEvents.Entry entry,
+            @Nullable String subject) {}
+
+    /** @param event the missing one, for which the message waits */
+    private record Held(
+            @Nullable UUID event,
+            Instant since,
+            @JsonUnwrapped WaitingMessage message) {}
+
+    private record MessageView(
+            @JsonUnwrapped WaitingMessage message,
+            @Nullable String contentType,
+            Map<String, String> headers,
+            @Nullable String body,
+            @Nullable String bodyBase64,
+            long bodySize,
+            boolean truncated) {}
+
     private EventRoutes() {}
 
-    private static Page<ScheduledEvents.Entry> scheduled(Call call) throws SQLException {
+    private static MessageView find(Call call, boolean isHeld) throws SQLException {
+        WaitingMessage.Whole it = messages(call)
+                .find(call.id(), isHeld)
+                .orElseThrow(() -> Problem.notFound(
+                        "Message %s is not waiting. It may have been sent or cancelled".formatted(call.id())));
+        var headers = new TreeMap<String, String>();
+        Headers.of(it.properties()).forEach((name, value) -> headers.put(name, String.valueOf(value)));
+        var body = DisplayedBody.of(it.properties(), it.body(), it.bodySize());
+        return new MessageView(
+                it.summary(),
+                it.properties().getContentType(),
+                headers,
+                body.text(),
+                body.base64(),
+                body.size(),
+                body.truncated());
+    }
+
+    private static StoredMessages messages(Call call) {
+        return call.operations().search().messages();
+    }
+
+    private static Page<Scheduled> scheduled(Call call) throws SQLException {
         Parameters given = call.parameters();
         int limit = given.limit();
         var kind = given.constant("kind", ScheduledEvents.Kind.class).orElse(ScheduledEvents.Kind.DELAYED);
@@ -30,7 +83,16 @@ final class EventRoutes {
             return new Position(Instant.parse(parts[0]), UUID.fromString(parts[1]));
         });
         var rows = call.operations().scheduledEvents().list(kind, after.orElse(Position.START), limit + 1);
-        return Page.of(rows, limit, last -> last.position().time() + " " + last.id());
+        var subjects = new HashMap<UUID, @Nullable String>();
+        messages(call)
+                .inOutbox(rows.stream().map(ScheduledEvents.Entry::id).toList())
+                .forEach(it -> subjects.put(it.id(), it.subject()));
+        return Page.of(
+                rows.stream()
+                        .map(it -> new Scheduled(it, subjects.get(it.id())))
+                        .toList(),
+                limit,
+                last -> last.entry().position().time() + " " + last.entry().id());
     }
 
     private static Object cancel(Call call) throws SQLException {
@@ -42,11 +104,13 @@ final class EventRoutes {
         return Call.DONE;
     }
 
-    private static Page<HeldEvents.Awaited> held(Call call) throws SQLException {
+    private static Page<Held> held(Call call) throws SQLException {
         int limit = call.parameters().limit();
         int offset = call.parameters().between("cursor", 0, MOST_HELD).orElse(0);
-        var rows = call.warren().heldEvents().awaited(offset + limit + 1);
-        return Page.of(rows.stream().skip(offset).toList(), limit, last -> offset + limit);
+        var rows = messages(call).firstInLine(offset, limit + 1).stream()
+                .map(it -> new Held(it.waitsFor(), it.time(), it))
+                .toList();
+        return Page.of(rows, limit, last -> offset + limit);
     }
 
     /** Skipping an event that nothing waits for would make the service ignore it when it arrives. */

@@ -2,6 +2,7 @@ package dev.warren.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -9,8 +10,10 @@ import java.net.URLDecoder;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -22,23 +25,51 @@ record Parameters(ObjectNode values) {
     private static final int DEFAULT_LIMIT = 25;
     private static final int LARGEST_LIMIT = 200;
 
+    /** Spring Security reads these. */
+    private static final Set<String> OF_SECURITY_FILTERS = Set.of("_csrf", "access_token");
+
     static Parameters of(ConsoleRequest request) {
         ObjectNode values = Json.MAPPER.createObjectNode();
         String query = request.query();
         try {
             for (String pair : query == null ? new String[0] : query.split("&")) {
                 String[] parts = pair.split("=", 2);
-                values.put(
-                        URLDecoder.decode(parts[0], UTF_8),
-                        parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8));
+                if (!pair.isEmpty()) {
+                    String value = parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8);
+                    add(values, URLDecoder.decode(parts[0], UTF_8), values.textNode(value));
+                }
             }
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("The query is not correctly percent-encoded");
         }
         if (request.method().equals("POST")) {
-            values.setAll(body(request));
+            body(request).properties().forEach(it -> add(values, it.getKey(), it.getValue()));
         }
         return new Parameters(values);
+    }
+
+    private static void add(ObjectNode values, String name, JsonNode value) {
+        JsonNode before = values.replace(name, value);
+        if (before != null && !(value.isValueNode() && before.asText().equals(value.asText()))) {
+            throw Problem.invalid("The parameter %s has more than one value. Give it once".formatted(shortened(name)));
+        }
+    }
+
+    /** A selection that was ignored would make an action apply to more than its caller meant. */
+    void requireOnly(String route, List<String> known) {
+        for (var parameter : values.properties()) {
+            if (!known.contains(parameter.getKey()) && !OF_SECURITY_FILTERS.contains(parameter.getKey())) {
+                throw Problem.invalid("%s has no parameter %s. %s"
+                        .formatted(
+                                route,
+                                shortened(parameter.getKey()),
+                                known.isEmpty() ? "It takes none" : "Its parameters are " + String.join(", ", known)));
+            }
+        }
+    }
+
+    private static String shortened(String name) {
+        return name.substring(0, Math.min(name.length(), 100));
     }
 
     private static ObjectNode body(ConsoleRequest request) {
@@ -50,7 +81,11 @@ record Parameters(ObjectNode values) {
             if (body.length == 0) {
                 return Json.MAPPER.createObjectNode();
             }
-            if (Json.MAPPER.readTree(body) instanceof ObjectNode object) {
+            if (Json.MAPPER
+                            .reader()
+                            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                            .readTree(body)
+                    instanceof ObjectNode object) {
                 return object;
             }
             throw Problem.invalid("The request's body must be a JSON object");

@@ -1,6 +1,6 @@
 package dev.warren.console;
 
-import dev.warren.Sagas;
+import dev.warren.console.Call.Route;
 import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
@@ -15,35 +15,21 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for sagas. */
+/** The routes that show sagas. */
 final class SagaRoutes {
 
-    static final Map<String, Call.Route> ALL = Map.of(
-            "GET sagas",
-            SagaRoutes::sagas,
-            "GET sagas/waiting",
-            SagaRoutes::waiting,
-            "GET sagas/forecast",
-            call -> call.warren().sagas().forecast(group(call)),
-            "GET sagas/instance",
-            SagaRoutes::instance,
-            "POST sagas/retry",
-            action((sagas, saga, key, given, actor) -> sagas.retry(saga, key, given.text("step"), actor)),
-            "POST sagas/cancel",
-            action((sagas, saga, key, given, actor) -> sagas.cancel(saga, key, given.text("reason"), actor)),
-            "POST sagas/skip",
-            action((sagas, saga, key, given, actor) ->
-                    sagas.skip(saga, key, given.text("step"), given.text("reason"), actor)),
-            "POST sagas/mark-compensated",
-            action((sagas, saga, key, given, actor) ->
-                    sagas.markCompensated(saga, key, given.text("step"), given.text("reason"), actor)));
-
-    private interface Action {
-        void perform(Sagas sagas, String saga, String key, Parameters given, String actor) throws SQLException;
-    }
+    static final List<Route> ALL = List.of(
+            new Route("GET sagas", SagaRoutes::sagas),
+            new Route("GET sagas/waiting", SagaRoutes::waiting, "saga", "status", "step", "cursor", "limit"),
+            new Route(
+                    "GET sagas/forecast",
+                    call -> call.warren().sagas().forecast(group(call)),
+                    "saga",
+                    "status",
+                    "step"),
+            new Route("GET sagas/instance", SagaRoutes::instance, "saga", "key"));
 
     /** @param stages empty for a hand-written decider; the steps of one stage run in parallel */
     private record SagaView(String name, List<List<StepView>> stages, List<WaitingSagas> waiting) {}
@@ -158,20 +144,7 @@ final class SagaRoutes {
                 it.forecast());
     }
 
-    private static Call.Route action(Action action) {
-        return call -> {
-            try {
-                action.perform(call.warren().sagas(), saga(call), key(call), call.parameters(), call.actor());
-                return Call.DONE;
-            } catch (NoSuchElementException e) {
-                throw Problem.notFound(Failures.inWords(e));
-            } catch (IllegalArgumentException | IllegalStateException e) {
-                throw new Problem(409, "NOT_APPLICABLE", Failures.inWords(e));
-            }
-        };
-    }
-
-    private static String saga(Call call) {
+    static String saga(Call call) {
         String saga = call.parameters().text("saga");
         var names = call.warren().sagas().names();
         if (!names.contains(saga)) {
@@ -180,7 +153,7 @@ final class SagaRoutes {
         return saga;
     }
 
-    private static String key(Call call) {
+    static String key(Call call) {
         try {
             return SagaModel.keyText(saga(call), call.parameters().text("key"));
         } catch (NonRetryableException e) {

@@ -1,9 +1,12 @@
 package dev.warren.console;
 
 import dev.warren.Statistics;
+import dev.warren.console.Call.Route;
+import dev.warren.internal.pause.ServicePauses;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The routes for this instance's health, queues and handlers. */
 final class ServiceRoutes {
@@ -11,29 +14,26 @@ final class ServiceRoutes {
     /** The one route that answers without the database. */
     static final String OVERVIEW = "GET overview";
 
-    static final Map<String, Call.Route> ALL = Map.of(
-            OVERVIEW,
-            ServiceRoutes::overview,
-            "GET activity",
-            call -> call.operations().log().latest(call.parameters().limit()),
-            "POST handlers/pause",
-            call -> {
-                call.warren().pause(auditedHandler(call, "PAUSED"));
-                return Call.DONE;
-            },
-            "POST handlers/resume",
-            call -> {
-                call.warren().resume(auditedHandler(call, "RESUMED"));
-                return Call.DONE;
-            });
+    static final List<Route> ALL = List.of(
+            new Route(OVERVIEW, ServiceRoutes::overview),
+            new Route(
+                    "GET activity",
+                    call -> call.operations().log().latest(call.parameters().limit()),
+                    "limit"),
+            new Route("POST handlers/pause", ServiceRoutes::pause, "name", "scope", "reason"),
+            new Route("POST handlers/resume", ServiceRoutes::resume, "name", "scope"));
 
-    /** @param millis a monotonic time, from which the page computes rates */
+    /**
+     * @param millis a monotonic time, from which the page computes rates
+     * @param pauses those of the whole service, by handler
+     */
     private record Overview(
             long millis,
             Map<String, Object> health,
             Statistics.Totals totals,
             List<Statistics.Queue> queues,
-            List<Statistics.Handler> handlers) {}
+            List<Statistics.Handler> handlers,
+            Map<String, ServicePauses.Pause> pauses) {}
 
     private ServiceRoutes() {}
 
@@ -44,10 +44,67 @@ final class ServiceRoutes {
                 call.warren().health(),
                 statistics.totals(),
                 statistics.queues(),
-                statistics.handlers());
+                statistics.handlers(),
+                call.operations().handlers().map(it -> it.pauses().current()).orElse(Map.of()));
     }
 
-    private static String auditedHandler(Call call, String action) throws SQLException {
+    private static Object pause(Call call) throws SQLException, InterruptedException {
+        String name = handler(call);
+        Optional<String> reason = call.parameters().optional("reason");
+        String target = "handler " + name + (isForService(call) ? " in all instances" : "")
+                + reason.map(": "::concat).orElse("");
+        if (isForService(call)) {
+            call.operations()
+                    .log()
+                    .record(
+                            "PAUSED",
+                            target,
+                            call.actor(),
+                            it -> pauses(call).add(it, name, call.actor(), reason.orElse(null)));
+            pauses(call).refresh();
+        } else {
+            call.operations().log().record("PAUSED", target, call.actor());
+            call.warren().pause(name);
+        }
+        return Call.DONE;
+    }
+
+    private static Object resume(Call call) throws SQLException, InterruptedException {
+        String name = handler(call);
+        if (isForService(call)) {
+            call.operations()
+                    .log()
+                    .record(
+                            "RESUMED",
+                            "handler %s in all instances".formatted(name),
+                            call.actor(),
+                            it -> pauses(call).remove(it, name));
+            pauses(call).refresh();
+        } else if (pauses(call).current().containsKey(name)) {
+            throw new Problem(
+                    409,
+                    "PAUSED_IN_SERVICE",
+                    "Handler %s is paused in all instances. Resume it with scope=service".formatted(name));
+        } else {
+            call.operations().log().record("RESUMED", "handler " + name, call.actor());
+            call.warren().resume(name);
+        }
+        return Call.DONE;
+    }
+
+    private static boolean isForService(Call call) {
+        String scope = call.parameters().optional("scope").orElse("instance");
+        if (!scope.equals("service") && !scope.equals("instance")) {
+            throw Problem.invalid("scope must be service or instance but was " + scope);
+        }
+        return scope.equals("service");
+    }
+
+    private static ServicePauses pauses(Call call) {
+        return call.operations().handlers().orElseThrow().pauses();
+    }
+
+    private static String handler(Call call) {
         String name = call.parameters().text("name");
         var names = call.operations().statistics().handlers().stream()
                 .map(Statistics.Handler::name)
@@ -55,7 +112,6 @@ final class ServiceRoutes {
         if (!names.contains(name)) {
             throw Problem.notFound("There is no handler %s; the handlers are %s".formatted(name, names));
         }
-        call.operations().log().record(action, "handler " + name, call.actor());
         return name;
     }
 }

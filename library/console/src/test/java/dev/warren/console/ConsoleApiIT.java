@@ -146,7 +146,6 @@ class ConsoleApiIT {
                         .as("failures from before the console was mounted")
                         .isEqualTo(30);
                 assertThatTheRedriveStopsEarly(warren, operator);
-                assertThatManyDeadLettersAreGroupedOnlyWithTheIndex(warren, database, operator);
             }
         }
     }
@@ -164,19 +163,6 @@ class ConsoleApiIT {
         assertThat(ended.sent()).as("the canary, ten, and one second's worth").isEqualTo(1 + 10 + 12);
         assertThat(ended.handled()).isEqualTo(1);
         await().until(() -> warren.deadLetters().parked() == 29);
-    }
-
-    private static void assertThatManyDeadLettersAreGroupedOnlyWithTheIndex(
-            Warren warren, DataSource database, Client operator) throws Exception {
-        await().until(warren.operations().causeIndex()::isReady);
-        Sql.transact(database, transaction -> Sql.update(transaction, """
-                insert into dead_letters select gen_random_uuid(), n, '', null, 'no road ' || n, 'van', 1, now(), now(),
-                'PARKED', 1, '', '' from generate_series(1, 5000) as n"""));
-        await().until(() -> warren.deadLetters().parked() > 5_000);
-        assertThat(operator.get("/api/dead-letters/groups").body()).contains("\"more\":true");
-
-        Sql.transact(database, transaction -> Sql.update(transaction, "drop index dead_letters_by_cause"));
-        assertThat(operator.get("/api/dead-letters/groups").body()).contains("INDEX_NOT_READY");
     }
 
     @Test
@@ -220,6 +206,15 @@ class ConsoleApiIT {
             POST | handlers/pause                          | [] | 400 | JSON object
             POST | dead-letters/redrive?force=yes          | {} | 400 | true or false
             POST | dead-letters/discard?reason=all         | {} | 400 | group is required
+            POST | dead-letters/redrive?id=1               | {} | 400 | has no parameter id
+            POST | dead-letters/redrive                    | {"handler": "oven"} | 400 | has no parameter handler
+            POST | dead-letters/redrive?type=a&type=b      | {} | 400 | more than one value
+            POST | dead-letters/redrive?group=1&type=a     | {} | 400 | cannot be combined
+            POST | dead-letters/redrive?status=DISCARDED   | {} | 400 | status must be PARKED
+            POST | dead-letters/redrive?selection=all      | {} | 400 | the token of a selection
+            POST | handlers/pause?name=oven&scope=all      | {} | 400 | scope must be service or instance
+            GET  | overview?verbose                        |    | 400 | It takes none
+            GET  | search                                  |    | 400 | q is required
             POST | held/0198c0de-0000-7000-8000-000000000001/skip | {} | 404 | No event is waiting
             """)
     void bad_input_is_explained(String method, String path, String body, int status, String detail) throws IOException {

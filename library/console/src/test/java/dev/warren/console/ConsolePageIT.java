@@ -174,6 +174,7 @@ class ConsolePageIT {
         click("tr:has-text('oven') button");
         confirm();
         see(".badge:text('Paused')");
+        see("small:has-text('Paused in all instances by baker'):has-text('injected')");
         check();
         open("overview");
         see("a:text('Handler oven is paused')");
@@ -194,10 +195,22 @@ class ConsolePageIT {
         act("Cancel instance");
         see(".title .badge:text('Parked')");
         check();
+        open("sagas");
+        click("tbody a:text('pay')");
+        click("main button:text('Retry all')");
+        see("dialog h2:text('Retry 1 instance?')");
+        confirm();
+        see("dialog strong:text('Applied to 1 of 1 instance')");
+        search(cake.toString());
+        see(".badge:text('Parked')");
+        click("tbody a:has-text('cake')");
         act("Mark compensated");
         see(".title .badge:text('Compensated')");
 
-        open("events");
+        search("once");
+        click("a:text('loaf.reminder.v1')");
+        see("pre:has-text('once')");
+        check();
         act("Cancel event");
         see(":text('Nothing is waiting')");
         click("a:text('Recurring')");
@@ -239,6 +252,14 @@ class ConsolePageIT {
     private void open(String view) {
         page.keyboard().press("Escape");
         click("#navigation a[href='#/%s']".formatted(view));
+    }
+
+    private void search(String text) {
+        page.keyboard().press("Escape");
+        page.fill("#search input", text);
+        page.press("#search input", "Enter");
+        see("h2:text-matches('Saga instances|Waiting messages')");
+        check();
     }
 
     private void click(String selector) {

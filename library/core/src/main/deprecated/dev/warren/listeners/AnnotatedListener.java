@@ -2,6 +2,7 @@ package dev.warren.listeners;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.Event;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.listener.Completion;
 import dev.warren.internal.listener.Listener;
@@ -45,7 +46,7 @@ public record AnnotatedListener(String name, List<Class<?>> parameters, Listener
 
     /** Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it. */
     public static void addAll(List<AnnotatedListener> listeners, WarrenBuilder service) {
-        Listener.addAll(listeners.stream().map(AnnotatedListener::listener).toList(), service);
+        service.listeners(listeners.stream().map(AnnotatedListener::listener).toList());
     }
 
     /** Returns the error that stops the application from starting with this listener. */
@@ -58,8 +59,9 @@ public record AnnotatedListener(String name, List<Class<?>> parameters, Listener
                 name,
                 parameters.stream().map(Signature.Parameter::of).toList(),
                 void.class,
-                new Completion(type -> false, result -> (Flow.Publisher<?>) result));
-        return new Listener(name, signature, options, ListenerTransaction.usual(() -> {}), arguments -> {
+                new Completion(type -> false, result -> (Flow.Publisher<?>) result),
+                Event.class);
+        return new Listener(name, signature, options.attributes(), ListenerTransaction.usual(() -> {}), arguments -> {
             invoker.invoke(Stream.of(arguments).map(Objects::requireNonNull).toArray());
             return null;
         });

@@ -32,6 +32,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
 import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
@@ -98,6 +99,7 @@ public final class Messaging implements AutoCloseable {
     private final RequestSettings requestSettings;
     private final TopologySettings topology;
     private final Cleaner cleaner;
+    private volatile Optional<JournalAge> journalAge = Optional.empty();
     private final ProgressMonitor progress;
     private final CountDownLatch tables = new CountDownLatch(1);
     private @Nullable ServiceRuntime<?, ?, ?, ?, ?> runtime;
@@ -308,6 +310,7 @@ public final class Messaging implements AutoCloseable {
                 .register(meters);
         progress.measure(meters);
         started.reportTo(progress, connector.deliveries());
+        handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
         progress.add(Kind.RETRIES, served(retryQueues)::overdue);
         progress.add(Kind.UNSENT, new StoredWork(service, database, clock, progress.threshold()));
         registry = new Registry(name, links, configuration.registry(), meters, clock);
@@ -322,6 +325,10 @@ public final class Messaging implements AutoCloseable {
             served(registry).describe(profile);
         });
         registry.start();
+        if (service.readsJournal() || (topology.declare() && topology.journal())) {
+            journalAge = Optional.of(new JournalAge(links.consuming(), clock, meters));
+            journalAge.ifPresent(JournalAge::start);
+        }
         cleaner.start(() -> started.databaseTrouble() == null && clock.isShared());
         return started.commands();
     }
@@ -444,9 +451,10 @@ public final class Messaging implements AutoCloseable {
     }
 
     /**
-     * Returns a reader for the journal, the RabbitMQ stream that keeps published events for a week. The reader uses a
-     * separate connection, and the caller starts and closes it. Call this method after {@code serve}, for a service
-     * that {@linkplain Participant#readsJournal() may read the journal}.
+     * Returns a reader for the journal, the RabbitMQ stream that keeps at most a week and at most 5 GB of published
+     * events, whichever limit is reached first. The reader uses a separate connection, and the caller starts and closes
+     * it. Call this method after {@code serve}, for a service that
+     * {@linkplain Participant#readsJournal() may read the journal}.
      */
     public JournalReader journal(Start start, int prefetch, Receiver receiver) {
         return new JournalReader(
@@ -570,6 +578,7 @@ public final class Messaging implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         progress.close();
+        journalAge.ifPresent(JournalAge::close);
         infrastructure.clock().close();
         if (runtime != null) {
             served(registry).close();

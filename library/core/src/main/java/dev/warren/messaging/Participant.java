@@ -19,7 +19,8 @@ import org.apiguardian.api.API;
  * @param noun the prefix of the names of the events that it publishes, for example {@code order}
  * @param hears the event types that it consumes; read them with {@link #consumes()}
  * @param answers the request types that it handles, for example {@code user.lookup.v1}
- * @param readsJournal whether it may read the journal, the stream that keeps all published events for a week
+ * @param readsJournal whether it may read the journal, the stream that keeps at most a week and at most 5 GB of
+ *     published events, whichever limit is reached first
  * @param catchesUp whether it handles past events from the journal; see {@link #catchingUp}
  * @param queues the event types that are bound to each of its queues: {@link #queue()} and the handlers' queues
  * @param routes the exchanges and queues of event types that were declared on a builder; set by Warren

@@ -29,7 +29,8 @@ public final class DisabledService {
 
     /** Reports inconsistent listeners, as a real start would. The caller must not use the builder afterwards. */
     public DisabledService(WarrenBuilder builder) {
-        log.warn("warren.enabled is false: events are recorded in memory, and none are sent or received");
+        log.warn("warren.enabled is false: events are recorded in memory, and none are sent or received. Unless this is"
+                + " intended, set it to true");
         builder.checkEventClasses();
         this.builder = builder;
         contract = builder.contract();

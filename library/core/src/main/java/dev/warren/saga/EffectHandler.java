@@ -2,6 +2,8 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.limit.Limits;
+import java.time.Duration;
 import org.apiguardian.api.API;
 
 /**
@@ -16,4 +18,50 @@ import org.apiguardian.api.API;
  * compensated.
  */
 @API(status = STABLE)
-public record EffectHandler(String name, Effect.Call<Object, Object> call) {}
+public record EffectHandler(String name, Effect.Call<Object, Object> call) {
+
+    /** Carries the limits, because the components of the record are released. */
+    private record Limited(Effect.Call<Object, Object> code, Limits limits) implements Effect.Call<Object, Object> {
+
+        @Override
+        public Object perform(Object request, String idempotencyKey) throws Exception {
+            return code.perform(request, idempotencyKey);
+        }
+    }
+
+    /**
+     * Returns a copy that starts at most this many calls in each period, counted separately in each instance. The others
+     * wait in the database, where they use no attempts and their timeouts do not run.
+     *
+     * @param calls from 1 to 1,000,000
+     * @param period from 1 ms to 1 minute
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public EffectHandler rateLimit(int calls, Duration period) {
+        return new EffectHandler(name, new Limited(call, limits().withRate(calls, period)));
+    }
+
+    /**
+     * Returns a copy that stops calling in an instance in which ten different calls have failed without a success in
+     * between. Those failures do not fail their steps. Calls then wait in the database, and one is tried every five
+     * seconds until one succeeds. A {@link dev.warren.messaging.NonRetryableException} never opens the breaker.
+     */
+    public EffectHandler circuitBreaker() {
+        return new EffectHandler(name, new Limited(call, limits().withCircuitBreaker()));
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public Limits limits() {
+        return call instanceof Limited it ? it.limits() : Limits.NONE;
+    }
+
+    /** Returns a copy that runs a task before each call. */
+    @API(status = API.Status.INTERNAL)
+    public EffectHandler after(Runnable task) {
+        Effect.Call<Object, Object> both = (request, idempotencyKey) -> {
+            task.run();
+            return call.perform(request, idempotencyKey);
+        };
+        return new EffectHandler(name, new Limited(both, limits()));
+    }
+}

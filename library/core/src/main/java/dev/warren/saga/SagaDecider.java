@@ -154,6 +154,13 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                 saga, transition -> ifCurrent(saga, call.step(), step -> transition.reschedule(step, call, timeout)));
     }
 
+    /** Lets a call that has failed wait for a free place, whether or not its step has retries left. */
+    public Decision<SagaState<T>, SagaCall> postpone(
+            @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
+        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
+        return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.postpone(step, call)));
+    }
+
     private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {
         var transition = Transition.of(model, saga);
         try {

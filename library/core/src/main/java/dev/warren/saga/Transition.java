@@ -142,14 +142,28 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
     /** @param timeout of a call that has started late; null if it has not started, and so is no attempt */
     void reschedule(Step<T> step, SagaCall call, @Nullable Instant timeout) {
         StepState state = saga.get(step);
-        int attempt = state.status() == RUNNING ? state.attempts() : state.compensations();
-        if (!state.sent() || call.round() != state.round() || call.attempt() != attempt) {
+        if (!isAwaited(call, state)) {
             return;
         }
         saga.set(step, timeout == null ? state.unsent() : state.withDue(timeout));
         if (timeout == null && state.status() == RUNNING && saga.hasFailed()) {
-            saga.set(step, attempt == 1 ? SKIPPED : TO_COMPENSATE);
+            saga.set(step, call.attempt() == 1 ? SKIPPED : TO_COMPENSATE);
         }
+    }
+
+    /** The first attempt of an action stays counted, because the count shows that the step may have taken effect. */
+    void postpone(Step<T> step, SagaCall call) {
+        StepState state = saga.get(step);
+        if (isAwaited(call, state) && state.status() == RUNNING && call.attempt() == 1) {
+            saga.set(step, state.in(saga.hasFailed() ? TO_COMPENSATE : RUNNING));
+        } else {
+            reschedule(step, call, null);
+        }
+    }
+
+    private static boolean isAwaited(SagaCall call, StepState state) {
+        int attempt = state.status() == RUNNING ? state.attempts() : state.compensations();
+        return state.sent() && call.round() == state.round() && call.attempt() == attempt;
     }
 
     void sendQueuedCalls() {

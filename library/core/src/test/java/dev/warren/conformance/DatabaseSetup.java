@@ -56,7 +56,7 @@ final class DatabaseSetup implements AutoCloseable {
                         kind == Database.NO_DDL_RIGHTS ? database.user() : database.owner(),
                         database.password(),
                         combination.driver().parameters,
- combination.pool().connectsInBackground() ? "&loginTimeout=15" : "",
+                        combination.pool().connectsInBackground() ? "&loginTimeout=15" : "",
                         // The second makes the driver send its application name at login, where PgBouncer sees it.
                         pgBouncer == null ? "" : "&prepareThreshold=0&assumeMinServerVersion=10");
     }

@@ -1,8 +1,8 @@
 package dev.warren.micronaut;
 
 import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerAttributes;
 import dev.warren.internal.listener.ListenerTransaction;
-import dev.warren.listeners.ListenerOptions;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
@@ -80,7 +80,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return NameUtils.decapitalize(type.getSimpleName());
     }
 
-    private static void checkAnnotations(ExecutableMethod<?, ?> method, ListenerOptions options) {
+    private static void checkAnnotations(ExecutableMethod<?, ?> method, ListenerAttributes options) {
         if (method.hasStereotype(Async.class)) {
             throw new IllegalArgumentException("it is asynchronous, so the event would count as handled before the "
                     + "work is done. Remove @Async, and set concurrency to give it dedicated threads");
@@ -137,8 +137,8 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                         () -> new IllegalArgumentException("its transaction manager %s was not found".formatted(name)));
     }
 
-    private ListenerOptions options(WarrenListener annotation) {
-        return new ListenerOptions(
+    private ListenerAttributes options(WarrenListener annotation) {
+        return new ListenerAttributes(
                 annotation.name(),
                 annotation.concurrency(),
                 annotation.transactional(),
@@ -148,7 +148,11 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                 annotation.retries(),
                 duration("retryDelay", annotation.retryDelay()),
                 duration("maxRetryDelay", annotation.maxRetryDelay()),
-                List.of(annotation.noRetryFor()));
+                List.of(annotation.noRetryFor()),
+                ListenerAttributes.limits(
+                        context.resolveRequiredPlaceholders(annotation.rateLimit()),
+                        annotation.circuitBreaker(),
+                        period -> duration("The period of rateLimit", period).orElseThrow()));
     }
 
     private Optional<Duration> duration(String attribute, String text) {

@@ -1,5 +1,6 @@
 package dev.warren.micronaut;
 
+import dev.warren.Event;
 import dev.warren.internal.listener.Completion;
 import dev.warren.internal.listener.Signature;
 import dev.warren.internal.listener.Signature.Parameter;
@@ -34,7 +35,8 @@ record ListenerParameters(
                 name,
                 Stream.of(method.getArguments()).map(this::parameter).toList(),
                 typeOf(method.getReturnType().asArgument()),
-                completion);
+                completion,
+                Event.class);
     }
 
     private Type typeOf(Argument<?> declared) {

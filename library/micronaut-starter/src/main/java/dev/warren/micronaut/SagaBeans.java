@@ -21,14 +21,7 @@ record SagaBeans(BeanContext beans, Runnable awaitStart) {
         for (DeciderDefinition<?, ?, ?> saga : beans.getBeansOfType(DeciderDefinition.class)) {
             service.saga(afterStart(saga));
         }
-        beans.getBeansOfType(EffectHandler.class).forEach(effect -> service.effect(afterStart(effect)));
-    }
-
-    private EffectHandler afterStart(EffectHandler effect) {
-        return new EffectHandler(effect.name(), (request, idempotencyKey) -> {
-            awaitStart.run();
-            return effect.call().perform(request, idempotencyKey);
-        });
+        beans.getBeansOfType(EffectHandler.class).forEach(effect -> service.effect(effect.after(awaitStart)));
     }
 
     private <S, I, F> DeciderDefinition<S, I, F> afterStart(DeciderDefinition<S, I, F> saga) {

@@ -3,7 +3,6 @@ package dev.warren.micronaut;
 import com.rabbitmq.client.Address;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
@@ -53,7 +52,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     /** @param connects whether to set the application's database and broker */
     WarrenBuilder describe(boolean needsName, boolean connects) {
         var service = Warren.service(name(needsName));
-        Listener.addAll(context.getBean(ListenerMethods.class).all(), service);
+        service.listeners(context.getBean(ListenerMethods.class).all());
         applySettings(service);
         if (connects) {
             connect(service);

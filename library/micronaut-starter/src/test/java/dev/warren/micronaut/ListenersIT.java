@@ -127,6 +127,8 @@ class ListenersIT {
                 concurrency = 2,
                 transactional = false,
                 timeout = "5m",
+                rateLimit = "20/1s",
+                circuitBreaker = true,
                 noRetryFor = IOException.class)
         void mail(Invited invited) throws Exception {
             together.await();
@@ -276,6 +278,9 @@ class ListenersIT {
 
     @Test
     void each_listener_of_an_event_runs_with_its_own_options() {
+        assertThat(warren.warren().health())
+                .containsEntry("rateLimits", Map.of("handler mail", "20 per 1s in each instance"))
+                .containsEntry("circuitBreakers", Map.of("handler mail", "closed"));
         club.inTransaction(() -> {
             warren.publish(new Invited("1"));
             warren.publish(new Invited("2"));

@@ -73,6 +73,13 @@ class StartupTest {
     }
 
     @Singleton
+    @Requires(property = "listener", value = "rate")
+    static class Hasty {
+        @WarrenListener(rateLimit = "10/s")
+        void on(Left left) {}
+    }
+
+    @Singleton
     @Requires(property = "listener", value = "channel")
     static class Acknowledging {
         @WarrenListener
@@ -148,6 +155,7 @@ class StartupTest {
             listener | jakarta | Invalid @WarrenListener on standard.on: propagation NEVER leaves
             listener | duration | Invalid @WarrenListener on vague.on: timeout must be a duration such as 500ms but was soon
             listener | delay | Invalid @WarrenListener on delayed.on: retryDelay and maxRetryDelay need a number
+            listener | rate | Invalid @WarrenListener on hasty.on: rateLimit must be a number and a period such as 10/1s but was 10/s
             listener | none | Warren needs a PostgreSQL data source
             warren.enabled | flase | warren.enabled must be true or false but was "flase"
             messaging.batch-size | many | messaging.batch-size must be of type int but was many

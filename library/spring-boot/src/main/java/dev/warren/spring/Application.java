@@ -34,7 +34,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         var builder = Warren.service(name(defaultName));
         var properties = Binder.get(environment);
         var listeners = listeners(transaction);
-        Listener.addAll(listeners, builder);
+        builder.listeners(listeners);
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
         builder.publishes(new DeclaredEvents(beans, environment).published(consumed));

@@ -4,10 +4,14 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -51,6 +55,36 @@ final class ApplicationTransactions {
         return isManager(manager)
                 || Boolean.TRUE.equals(new TransactionTemplate(manager)
                         .execute(status -> TransactionSynchronizationManager.hasResource(database)));
+    }
+
+    /** Returns whether the manager does nothing but begin and end JDBC transactions on the application's database. */
+    boolean hasPlainManager() {
+        return required.getTransactionManager() instanceof DataSourceTransactionManager manager
+                && List.of(DataSourceTransactionManager.class, JdbcTransactionManager.class)
+                        .contains(manager.getClass())
+                && database.equals(manager.getDataSource())
+                && manager.getTransactionExecutionListeners().stream().allMatch(ApplicationTransactions::isOwn);
+    }
+
+    /** Returns whether a callback is one of those of Warren that run no statement after a commit. */
+    static boolean isOwn(Object callback) {
+        return List.of(
+                        ApplicationTransactions.class,
+                        CompletedTransactions.class,
+                        CommitReport.class,
+                        TransactionOutcome.class,
+                        EventTransactions.class)
+                .contains(callback.getClass().getNestHost());
+    }
+
+    /** Makes the manager use this connection for the transaction that the work starts. */
+    void withConnection(Connection connection, Runnable work) {
+        TransactionSynchronizationManager.bindResource(database, new ConnectionHolder(connection));
+        try {
+            work.run();
+        } finally {
+            TransactionSynchronizationManager.unbindResource(database);
+        }
     }
 
     /** Runs the handling of events in a new transaction, and throws unless that commits. */

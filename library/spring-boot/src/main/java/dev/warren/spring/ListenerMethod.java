@@ -2,9 +2,9 @@ package dev.warren.spring;
 
 import dev.warren.Event;
 import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerAttributes;
 import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.internal.listener.Signature;
-import dev.warren.listeners.ListenerOptions;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -80,8 +80,8 @@ record ListenerMethod(
         }
     }
 
-    private ListenerOptions attributes() {
-        return new ListenerOptions(
+    private ListenerAttributes attributes() {
+        return new ListenerAttributes(
                 options.name(),
                 options.concurrency(),
                 options.transactional(),
@@ -91,7 +91,11 @@ record ListenerMethod(
                 options.retries(),
                 duration(options.retryDelay()),
                 duration(options.maxRetryDelay()),
-                List.of(options.noRetryFor()));
+                List.of(options.noRetryFor()),
+                ListenerAttributes.limits(
+                        String.valueOf(beans.resolveEmbeddedValue(options.rateLimit())),
+                        options.circuitBreaker(),
+                        DurationStyle::detectAndParse));
     }
 
     /** Returns the name in the annotation, or the class name for an event that is declared on the builder. */

@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import dev.warren.Event;
 import dev.warren.internal.listener.Completion;
 import dev.warren.internal.listener.Signature;
 import dev.warren.internal.listener.Signature.Parameter;
@@ -51,7 +52,7 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
                 .toList();
         var reactive = ReactiveAdapterRegistry.getSharedInstance();
         var completion = new Completion(it -> reactive.getAdapter(it) != null, Publishers::of);
-        return new Signature(name, parameters, resolve(method.getGenericReturnType()), completion);
+        return new Signature(name, parameters, resolve(method.getGenericReturnType()), completion, Event.class);
     }
 
     /** Replaces the type variables of a generic base class. */

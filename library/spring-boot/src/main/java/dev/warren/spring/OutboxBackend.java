@@ -51,10 +51,7 @@ final class OutboxBackend implements Backend {
         }
         started = new CompletableFuture<>();
         try {
-            warren = builder.transactions(events -> {
-                        awaitStart();
-                        transactions.handle(transactions.required(), events);
-                    })
+            warren = builder.transactions(new EventTransactions(transactions, this::awaitStart))
                     .start();
             started.complete(warren);
         } catch (InterruptedException e) {

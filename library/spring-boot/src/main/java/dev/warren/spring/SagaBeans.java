@@ -28,15 +28,8 @@ record SagaBeans(BeanFactory beans, Runnable awaitStart) {
             service.saga(afterStart(saga));
             consumed.addAll(saga.model().consumed());
         }
-        beans.getBeanProvider(EffectHandler.class).forEach(effect -> service.effect(afterStart(effect)));
+        beans.getBeanProvider(EffectHandler.class).forEach(effect -> service.effect(effect.after(awaitStart)));
         return consumed;
-    }
-
-    EffectHandler afterStart(EffectHandler effect) {
-        return new EffectHandler(effect.name(), (request, idempotencyKey) -> {
-            awaitStart.run();
-            return effect.call().perform(request, idempotencyKey);
-        });
     }
 
     private <S, I, F> DeciderDefinition<S, I, F> afterStart(DeciderDefinition<S, I, F> saga) {

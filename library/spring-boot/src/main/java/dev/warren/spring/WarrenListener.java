@@ -77,4 +77,13 @@ public @interface WarrenListener {
 
     /** Exception types that make the event a dead letter immediately. Subtypes and causes also match. */
     Class<? extends Throwable>[] noRetryFor() default {};
+
+    /**
+     * The most messages that each instance starts in a period of up to a minute, such as {@code 10/1s}. It can be a
+     * property placeholder. See {@link dev.warren.HandlerBuilder#rateLimit}.
+     */
+    String rateLimit() default "";
+
+    /** Whether messages wait while the listener keeps failing; see {@link dev.warren.HandlerBuilder#circuitBreaker}. */
+    boolean circuitBreaker() default false;
 }

@@ -2,6 +2,7 @@ package dev.warren.orders.page;
 
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.events.Provider;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
@@ -16,15 +17,24 @@ import io.swagger.v3.oas.annotations.Hidden;
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class SessionController {
 
-    /** @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured */
+    /**
+     * @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured
+     * @param simulated whether payments are simulated, which the tour and the sample orders require
+     */
     @Introspected
-    record Session(String user, String role, boolean secured) {}
+    record Session(String user, String role, boolean secured, boolean simulated) {}
+
+    private final boolean isSimulated;
+
+    SessionController(Provider provider) {
+        isSimulated = provider == Provider.SIMULATED;
+    }
 
     @Get
     Session session(HttpRequest<?> request, Caller caller) {
         return request.getUserPrincipal(Authentication.class)
-                .map(token -> new Session(caller.name(), role(token), true))
-                .orElseGet(() -> new Session(caller.name(), "operator", false));
+                .map(token -> new Session(caller.name(), role(token), true, isSimulated))
+                .orElseGet(() -> new Session(caller.name(), "operator", false, isSimulated));
     }
 
     private static String role(Authentication token) {

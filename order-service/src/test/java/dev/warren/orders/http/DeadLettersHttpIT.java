@@ -116,6 +116,17 @@ class DeadLettersHttpIT {
     }
 
     @Test
+    void a_bulk_redrive_with_an_unknown_selection_is_refused() {
+        JsonNode letter = parked("not JSON");
+
+        assertThat(code(service.post(
+                        "/dead-letters/redrive?id=" + letter.get("id").asText(), "")))
+                .isEqualTo("INVALID_VALUE");
+        assertThat(code(service.get("/dead-letters/forecast?reson=JSON"))).isEqualTo("INVALID_VALUE");
+        assertThat(service.get(path(letter)).json().get("version").asInt()).isEqualTo(1);
+    }
+
+    @Test
     void many_are_sent_back_in_the_background_and_one_that_fails_again_is_reported() {
         JsonNode letter = parked(reserved(UUID.randomUUID().toString()));
         var started = service.post("/dead-letters/redrive?type=user.credit-reserved.v1&reason=no%20such%20ORDER", "");

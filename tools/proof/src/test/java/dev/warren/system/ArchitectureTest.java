@@ -76,7 +76,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal..")
             .and()
-            .resideOutsideOfPackages("dev.warren.internal.recording", "dev.warren.internal.listener")
+            .resideOutsideOfPackage("dev.warren.internal.recording")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.warren..")
                     .and(not(resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal.."))));

@@ -8,6 +8,7 @@ import {overviewView} from "./overview.js";
 import {badge} from "./parts.js";
 import {withRates} from "./rates.js";
 import {sagasView} from "./sagas.js";
+import {searchView} from "./search.js";
 import {currentLocation, link, showNavigation, showView, startRouting} from "./shell.js";
 
 const source = withRates(consoleApi("api/"));
@@ -19,6 +20,8 @@ const VIEWS = [
   {path: "sagas", label: "Sagas", icon: "saga", create: (context) => sagasView(source.sagas, context)},
   {path: "events", label: "Waiting events", icon: "clock", create: (context) => eventsView(source.events, context)},
 ];
+
+const SEARCH = {path: "search", create: (context) => searchView(source, context)};
 
 const element = (id) => document.getElementById(id);
 
@@ -37,10 +40,16 @@ const signingIn = {
 
 function route() {
   const {path, parameters} = currentLocation();
-  const current = VIEWS.find((view) => view.path === path) ?? VIEWS[0];
+  const current = [...VIEWS, SEARCH].find((view) => view.path === path) ?? VIEWS[0];
   showNavigation(VIEWS, current.path);
+  element("search").q.value = (current === SEARCH && parameters.q) || "";
   const href = (changed) => link(current.path, changed);
   showView(session ? current.create({parameters, href, link, mayChange: session.mayChange}) : signingIn, session?.service ?? "Warren");
 }
+
+element("search").onsubmit = (event) => {
+  event.preventDefault();
+  location.href = link("search", {q: event.target.q.value.trim()});
+};
 
 startRouting(route);

@@ -1,5 +1,5 @@
 // The buttons and dialogs that forecast, redrive, edit and discard dead letters.
-import {ask, checkbox, field, reasonField, textArea} from "./dialog.js";
+import {ask, askAbout, checkbox, field, reasonField, textArea} from "./dialog.js";
 import {h} from "./dom.js";
 import {brief, indented, number, plural} from "./format.js";
 import {button, notice} from "./parts.js";
@@ -36,15 +36,15 @@ export const letterActions = (source, letter) => [
 ];
 
 export const groupActions = (source, group) => [
-  button("Discard", () => ask({
-    title: "Discard the messages with this cause?",
-    text: "The oldest 1,000 are discarded and will never be handled.",
+  button("Discard", () => askAbout(source.selection(group), ({count, token}) => ({
+    title: `Discard ${plural(count, "message")}?`,
+    text: "They will never be handled. Messages that fail from now on are not included.",
     fields: reasonField(),
     confirm: "Discard",
     danger: true,
     perform: async ({reason}) =>
-      notice("good", `Discarded ${plural((await source.discardGroup(group, reason)).discarded, "message")}.`),
-  }), "danger"),
+      notice("good", `Discarded ${plural((await source.discardGroup(group, reason, token)).discarded, "message")}.`),
+  })), "danger"),
   button("Forecast", () => ask({
     title: "Forecast a redrive",
     text: `The oldest 1,000 messages are tried. ${FORECAST}`,
@@ -52,13 +52,13 @@ export const groupActions = (source, group) => [
     confirm: "Run forecast",
     perform: async (form) => forecast(await source.forecastGroup(group, "force" in form)),
   })),
-  button("Redrive all", () => ask({
-    title: "Redrive all messages with this cause?",
+  button("Redrive all", () => askAbout(source.selection(group), ({count, token}) => ({
+    title: `Redrive ${plural(count, "message")}?`,
     text: "One is sent first, then ten, then the rest. The redrive continues if you close this dialog.",
     fields: force(),
     confirm: "Redrive all",
-    perform: async (form, dialog) => follow(source, await source.redriveGroup(group, "force" in form), dialog),
-  }), "primary"),
+    perform: async (form, dialog) => follow(source, await source.redriveGroup(group, "force" in form, token), dialog),
+  })), "primary"),
 ];
 
 const forecast = ({matching, handled, failing, skipped}) => notice(handled === matching ? "good" : "warn",

@@ -1,7 +1,8 @@
 // One dead letter with its stack trace, message and history.
 import {letterActions} from "./dead-letter-actions.js";
 import {h} from "./dom.js";
-import {brief, doneBy, indented, number, plural, words} from "./format.js";
+import {brief, doneBy, number, words} from "./format.js";
+import {messageCards} from "./message.js";
 import {badge, card, code, facts, heading, mono, notice, time, timeline} from "./parts.js";
 
 const TONES = {PARKED: "bad", REDRIVEN: "info", HANDLED: "good"};
@@ -9,7 +10,7 @@ const LIBRARY_FRAME = /^\s+(at (java\.|jdk\.|sun\.|dev\.warren\.|org\.springfram
 
 export const statusBadge = (status) => badge(words(status), TONES[status]);
 
-export const deadLetterView = (source, {parameters, href, mayChange, correlation = mono}) => ({
+export const deadLetterView = (source, {parameters, href, link, mayChange, correlation = mono}) => ({
   title: "Dead letter",
   load: () => source.find(parameters.id),
   render: (letter) => [
@@ -22,10 +23,10 @@ export const deadLetterView = (source, {parameters, href, mayChange, correlation
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         letter.stackTrace && card("Stack trace", code("Stack trace", frames(letter.stackTrace))),
-        card("Body", code("Body", letter.body == null ? letter.bodyBase64 : indented(letter.body)), h("small", null, describeBody(letter))),
-        card("Headers", facts(Object.entries(letter.headers).map(([name, value]) => [name, mono(value)])))),
+        messageCards(letter)),
       h("div", {class: "stack"},
         card("Details", facts([
+          ["Subject", letter.subject && h("a", {href: link("search", {q: letter.subject})}, letter.subject)],
           ["Handler", letter.handler],
           ["Attempts", number(letter.attempts)],
           ["First failure", time(letter.firstFailedAt)],
@@ -41,10 +42,6 @@ export const deadLetterView = (source, {parameters, href, mayChange, correlation
 /** Dims the frames of libraries, so that the application's own stand out. */
 const frames = (trace) =>
   trace.split("\n").map((line) => h("span", {class: LIBRARY_FRAME.test(line) && "muted"}, line + "\n"));
-
-const describeBody = ({contentType, bodySize, body, truncated}) =>
-  [contentType, plural(bodySize, "byte"), body == null && "shown in Base64", truncated && "only the first part is shown"]
-    .filter(Boolean).join(" · ");
 
 function history({failures, auditLog, lastFailedAt, reason}) {
   const attempts = failures.map((failure) => {

@@ -11,6 +11,7 @@ const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DI
 /**
  * Returns the view, for `mount`, that the parameters select: {id}, {group}, {status} or none.
  * The context is {parameters, href(parameters), mayChange}, and optionally `correlation(id)` to link a correlation id.
+ * If the source returns subjects, the context also has `link(path, parameters)`.
  */
 export function deadLettersView(source, context) {
   const {id, group, status = "PARKED"} = context.parameters;
@@ -27,7 +28,7 @@ const top = ({parameters, href}, {warnings = []}) => [
 ];
 
 const none = (page, otherwise) =>
-  (page.warnings?.length ? empty("None found", "The services that answered have no such dead letters.", "letter") : otherwise);
+  (page.warnings?.length ? empty("None found", "This result may be incomplete; see the warning above.", "letter") : otherwise);
 
 const groupsView = (source, context) => ({
   title: "Dead letters",
@@ -55,6 +56,7 @@ const groupView = (source, {parameters, href, mayChange}) => ({
         about: newest && `${newest.type ?? "Messages without a type"}, handled by ${newest.handler}`,
         actions: newest && mayChange && groupActions(source, parameters.group),
       }),
+      page.warnings?.map((warning) => notice("warn", warning)),
       card(null, newest ? letterTable(page.items, href, parameters.group)
         : empty("None left", "No dead letter with this cause is parked.")),
       pager(page, parameters, href),
@@ -73,8 +75,9 @@ const statusView = (source, context) => ({
   ],
 });
 
-const letterTable = (letters, href, group) => table([
+export const letterTable = (letters, href, group) => table([
   {title: "Failure", cell: (it) => [h("a", {class: "cause", href: href({id: it.id, group})}, brief(it.reason)), detail(mono(it.messageId))]},
+  letters.some((it) => it.subject) && {title: "Subject", kind: "name", cell: (it) => it.subject ?? "–"},
   !group && {title: "Type", kind: "name", cell: (it) => it.type ?? "none"},
   {title: "Status", kind: "short", cell: (it) => statusBadge(it.status)},
   {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},

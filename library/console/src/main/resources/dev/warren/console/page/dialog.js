@@ -37,6 +37,11 @@ export function ask({title, text, fields, confirm, dismiss = "Cancel", danger, w
   }
 }
 
+/** Counts what a bulk action will affect, and then asks. `question` receives the selection {count, token}. */
+export const askAbout = (counting, question) => counting.then(
+  (selection) => (selection.count > 0 ? ask(question(selection)) : inform("Nothing is left", h("p", null, "The action has nothing to apply to."))),
+  (error) => inform("The items cannot be counted", notice("bad", error.message)));
+
 /** Shows content in a dialog that only has to be closed. */
 export function inform(title, content) {
   open(h("form", {method: "dialog"}, h("h2", {id: "dialog-title"}, title), content,

@@ -1,31 +1,38 @@
-import {ask} from "./dialog.js";
+import {ask, checkbox, reasonField} from "./dialog.js";
 import {h} from "./dom.js";
 import {duration, number, rate} from "./format.js";
-import {badge, button, card, detail, empty, heading, notice, table} from "./parts.js";
+import {badge, button, card, detail, empty, heading, notice, table, time} from "./parts.js";
 import {recentRate} from "./rates.js";
 
 export function handlersView(source, {mayChange}) {
   const pause = (name) => ask({
     title: `Pause ${name}?`,
-    text: "This instance stops the handler until it is resumed or the instance restarts. Other instances continue.",
+    text: "All instances stop the handler within five seconds, and keep it paused after a restart. Its messages wait.",
+    fields: [reasonField(), checkbox("Only this instance, until it restarts", "here")],
     confirm: "Pause",
-    perform: () => source.pause(name),
+    perform: (form) => source.pause(name, "here" in form ? "instance" : "service", form.reason),
   });
-  const resume = (name) => ask({
+  const resume = (name, isEverywhere) => ask({
     title: `Resume ${name}?`,
-    text: "This instance handles the waiting messages again within 10 seconds.",
+    text: `${isEverywhere ? "All instances handle" : "This instance handles"} the waiting messages again within 15 seconds.`,
     confirm: "Resume",
-    perform: () => source.resume(name),
+    perform: () => source.resume(name, isEverywhere ? "service" : "instance"),
   });
 
-  function handlerTable({handlers, health, queues, readings}) {
+  function handlerTable({handlers, health, queues, readings, pauses}) {
+    const pauseOf = ({name}) => Object.hasOwn(pauses, name) && pauses[name];
+    const pausedBy = (handler) => {
+      const it = pauseOf(handler);
+      return it ? detail([`Paused in all instances by ${it.actor}, `, time(it.since), it.reason && `: ${it.reason}`])
+        : state(handler) === "paused" && detail("Paused in this instance only");
+    };
     const state = (handler) => health.handlers[handler.name];
     const calls = ({name}) => recentRate(readings, (it) => it.handlers.find((other) => other.name === name)?.calls ?? 0);
     const waiting = (handler) => queues.find((queue) => queue.name === handler.queue)?.messages;
     const known = (value, format) => (value == null ? "–" : format(value));
     return table([
-      {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it))]},
-      {title: "State", kind: "short", cell: (it) => stateBadge(state(it), health)},
+      {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it)), pausedBy(it)]},
+      {title: "State", kind: "short", cell: (it) => stateBadge(state(it), isOpen(health.circuitBreakers?.[`handler ${it.name}`]), health)},
       {title: "Calls/s", kind: "number", cell: (it) => known(isSaga(it) ? null : calls(it), rate)},
       {title: "Calls", kind: "number", cell: (it) => known(isSaga(it) ? null : it.calls, number)},
       {title: "Mean time", kind: "number", cell: (it) => known(it.calls ? it.totalMillis / it.calls : null, duration)},
@@ -33,7 +40,7 @@ export function handlersView(source, {mayChange}) {
       {title: "Failed attempts", kind: "number", cell: (it) => it.failures ? badge(number(it.failures), "warn") : "0"},
       {title: "In queue", kind: "number", cell: (it) => known(waiting(it), number)},
       mayChange && {title: "Actions", kind: "buttons", cell: (it) => state(it) === "paused"
-        ? button("Resume", () => resume(it.name), "primary") : button("Pause", () => pause(it.name))},
+        ? button("Resume", () => resume(it.name, pauseOf(it)), "primary") : button("Pause", () => pause(it.name))},
     ], handlers, (it) => it.name);
   }
 
@@ -45,6 +52,7 @@ export function handlersView(source, {mayChange}) {
       overview.health.consuming !== "yes" && notice("bad", `This instance is not consuming: ${overview.health.consuming.replace(/^no: /, "")}`),
       card(null, overview.handlers.length ? handlerTable(overview)
         : empty("No handlers", "This service only publishes events, or uses a decider.", "handler")),
+      limits(overview.health),
     ],
   };
 }
@@ -58,7 +66,20 @@ const describe = ({name, types, concurrency, transactional}) => [
   !transactional && "non-transactional",
 ].filter(Boolean).join(" · ");
 
-function stateBadge(state, health) {
+export const isOpen = (breaker = "closed") => breaker !== "closed";
+
+function limits({rateLimits = {}, circuitBreakers = {}}) {
+  const names = Object.keys({...rateLimits, ...circuitBreakers}).sort();
+  const breaker = (state) => (isOpen(state) ? [badge("Open", "bad"), detail(state)] : badge("Closed", "good"));
+  return names.length > 0 && card("Rate limits and circuit breakers of this instance", table([
+    {title: "Applies to", cell: (name) => h("strong", null, name)},
+    {title: "Rate limit", cell: (name) => rateLimits[name] ?? "–"},
+    {title: "Circuit breaker", cell: (name) => (circuitBreakers[name] ? breaker(circuitBreakers[name]) : "–")},
+  ], names, (name) => name));
+}
+
+function stateBadge(state, isCircuitOpen, health) {
+  if (state === "up" && isCircuitOpen) return badge("Circuit open", "bad");
   if (state === "up") return /^(no|paused):/.test(health.consuming) ? badge("Waiting", "warn") : badge("Running", "good");
   return state === "paused" ? badge("Paused", "warn") : h("span", {title: state}, badge("Overdue", "bad"));
 }

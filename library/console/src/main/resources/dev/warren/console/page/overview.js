@@ -1,17 +1,20 @@
 import {h} from "./dom.js";
 import {doneBy, number, plural, rate} from "./format.js";
+import {isOpen} from "./handlers.js";
 import {icon} from "./icons.js";
 import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
 import {queueTable} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
-const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "oldestWorkSeconds"]);
+const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
 const WORK = {unsent: "Unsent events", retries: "Overdue retries", due: "Deadlines and recurring events", held: "Held events", backlog: "Next message of a queue"};
 const DEEP_QUEUE = 1000;
 
 const isUp = (state) => state === "up" || state === "yes" || state === true;
 const components = (health) => Object.entries(health).filter(([name]) => !NOT_COMPONENTS.has(name))
   .map(([name, state]) => ({name: name[0].toUpperCase() + name.slice(1), up: isUp(state), state: state === false ? "Events wait in the outbox" : state}));
+
+const openBreakers = ({circuitBreakers = {}}) => Object.entries(circuitBreakers).filter(([, state]) => isOpen(state));
 
 export function overviewView(source, {link}) {
   // Loaded on the side, because the rest of the view must stay current while the database is unavailable.
@@ -29,7 +32,7 @@ export function overviewView(source, {link}) {
     load: async () => (await Promise.all([source.overview(), loadActivity()]))[0],
     render(overview) {
       const problems = attention(overview, link);
-      const healthy = components(overview.health).every((it) => it.up);
+      const healthy = components(overview.health).every((it) => it.up) && openBreakers(overview.health).length === 0;
       return [
         heading("Overview", {
           about: "Health and rates of this instance. Queues, outbox and dead letters are those of the whole service.",
@@ -60,11 +63,11 @@ function figures({health, readings}) {
   return h("div", {class: "figures"},
     rated("Handled", (it) => it.totals.handled),
     rated("Retried", (it) => it.totals.retried, "warn"),
-    counted("Outbox backlog", "outboxPending", "pending", "info"),
+    counted("Outbox backlog", "outboxPending", health.outbox.startsWith("full") ? "or more pending" : "pending", "info"),
     counted("Dead letters", "deadLetters", "parked", "bad"));
 }
 
-function attention({health, totals, queues}, link) {
+function attention({health, totals, queues, pauses}, link) {
   const item = (tone, title, text, href) => h("li", {class: tone}, icon("alert"),
     h("div", null, href ? h("a", {href}, title) : h("strong", null, title), detail(text)));
   return [
@@ -73,13 +76,16 @@ function attention({health, totals, queues}, link) {
       .filter((it, index, all) => !all.slice(0, index).some((earlier) => String(it.state).endsWith(earlier.state)))
       .map((it) => item("bad", `${it.name} has a problem`, it.state)),
     /^(full|growing)/.test(health.outbox) && item("bad", "The outbox is not being published", health.outbox),
+    openBreakers(health).map(([name, state]) =>
+      item("bad", `The circuit breaker of ${name} is open`, `It is ${state}. Work waits until a probe succeeds.`, link("handlers"))),
     health.queueGap && item("warn", "A queue may have missed events", health.queueGap),
     health.deadLetters > 0 && item("bad", plural(health.deadLetters, "dead letter"),
       "These messages failed in every attempt. Redrive or discard them.", link("dead-letters")),
     totals.parkedSagas > 0 && item("bad", plural(totals.parkedSagas, "parked saga"),
-      "A compensation keeps failing and needs an operator.", link("sagas")),
+      "A step or a compensation needs an operator.", link("sagas")),
     Object.entries(health.handlers ?? {}).filter(([, state]) => state !== "up").map(([name, state]) => state === "paused"
-      ? item("warn", `Handler ${name} is paused`, "This instance does not handle its messages.", link("handlers"))
+      ? item("warn", `Handler ${name} is paused`, Object.hasOwn(pauses, name)
+        ? [`In all instances, by ${pauses[name].actor}`, pauses[name].reason].filter(Boolean).join(": ") : "In this instance only.", link("handlers"))
       : item("bad", `Handler ${name} is overdue`, state, link("handlers"))),
     queues.filter((queue) => queue.messages >= DEEP_QUEUE).map((queue) =>
       item("warn", `Queue ${queue.name} has a backlog`, `${plural(queue.messages, "message")} are waiting.`)),

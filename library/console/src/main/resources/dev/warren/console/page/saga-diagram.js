@@ -3,13 +3,18 @@ import {h} from "./dom.js";
 import {number} from "./format.js";
 import {badge, detail} from "./parts.js";
 
+/** The service stops counting the instances of a step here. */
+export const MOST_COUNTED = 10_000;
+
+export const counted = (count) => number(count) + (count >= MOST_COUNTED ? "+" : "");
+
 export function sagaDiagram({name, stages, waiting}) {
   const count = (step, status) => waiting
     .filter((group) => group.status === status && group.step.split("+").includes(step.name))
     .reduce((sum, group) => sum + group.count, 0);
   const node = (title, text, active, tone, parked = 0) => h("div", {class: `node ${parked ? "bad" : active ? tone : ""}`},
-    h("div", null, h("strong", null, title), badge(number(active + parked), parked ? "bad" : active ? tone : "")),
-    detail(text), parked > 0 && detail(`${number(parked)} parked`));
+    h("div", null, h("strong", null, title), badge(counted(active + parked), parked ? "bad" : active ? tone : "")),
+    detail(text), parked > 0 && detail(`${counted(parked)} parked`));
   const lane = (label, nodes, end) => h("div", {class: "lane"}, h("h3", null, label),
     h("ol", {"aria-label": `${label} of ${name}`},
       nodes.map((stage) => h("li", null, stage)), h("li", {class: "end"}, end)));

@@ -3,6 +3,7 @@ import {ask, reasonField} from "./dialog.js";
 import {h} from "./dom.js";
 import {brief, doneBy, indented, number, words} from "./format.js";
 import {badge, button, card, code, detail, facts, heading, notice, table, time, timeline} from "./parts.js";
+import {MOST_COUNTED} from "./saga-diagram.js";
 
 const TONES = {RUNNING: "info", COMPENSATING: "warn", TO_COMPENSATE: "warn", PARKED: "bad", FAILED: "bad", COMPLETED: "good"};
 const ACTIVE = new Set(["RUNNING", "COMPENSATING", "PARKED"]);
@@ -14,7 +15,7 @@ export const forecastCard = ({from, endings, actions}) => card("If no reply arri
   ["First deadline", from && time(from)],
   ...Object.entries(endings).map(([status, count]) => [ENDINGS[status] ?? "Will keep waiting", number(count)]),
   ...Object.entries(actions).map(([action, count]) => [action, `${number(count)} ×`]),
-]));
+]), Object.values(endings).reduce((sum, count) => sum + count, 0) >= MOST_COUNTED && detail(`Only the oldest ${number(MOST_COUNTED)}`));
 
 export function instanceView(source, {parameters: {saga, key}, href, mayChange}) {
   const cancel = () => ask({

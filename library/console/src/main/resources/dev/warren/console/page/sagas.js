@@ -1,10 +1,8 @@
 import {h} from "./dom.js";
-import {number} from "./format.js";
 import {card, empty, heading, mono, pager, table, time} from "./parts.js";
-import {sagaDiagram} from "./saga-diagram.js";
+import {counted, sagaDiagram} from "./saga-diagram.js";
+import {parkedActions} from "./saga-group-actions.js";
 import {forecastCard, instanceView, sagaBadge} from "./saga-instance.js";
-
-const MOST_COUNTED = 100_000;
 
 export function sagasView(source, context) {
   if (context.parameters.key) return instanceView(source, context);
@@ -22,7 +20,7 @@ const listView = (source, {href}) => ({
       saga.waiting.length === 0 ? empty("No active instances", "Nothing is waiting in this saga.") : table([
         {title: "Waiting in", cell: (it) => h("a", {href: href({saga: saga.name, status: it.status, step: it.step})}, it.step)},
         {title: "Status", kind: "short", cell: (it) => sagaBadge(it.status)},
-        {title: "Instances", kind: "number", cell: (it) => number(it.count) + (it.count >= MOST_COUNTED ? "+" : "")},
+        {title: "Instances", kind: "number", cell: (it) => counted(it.count)},
         {title: "Oldest", kind: "short", cell: (it) => time(it.since)},
         {title: "Next deadline", kind: "short", cell: (it) => (it.nextDeadline ? time(it.nextDeadline) : "none")},
       ], saga.waiting, (it) => `${it.status} ${it.step}`),
@@ -40,7 +38,7 @@ function finder(saga, href) {
     h("button", null, "Open"));
 }
 
-function waitingView(source, {parameters, href}) {
+function waitingView(source, {parameters, href, mayChange}) {
   const {saga, status, step} = parameters;
   // A forecast runs up to 10,000 instances, so it is not repeated with each refresh.
   let forecast;
@@ -48,10 +46,14 @@ function waitingView(source, {parameters, href}) {
     title: "Waiting instances",
     async load() {
       forecast ??= await source.forecast({saga, status, step});
-      return source.waiting(parameters);
+      return source.waiting({saga, status, step, cursor: parameters.cursor});
     },
     render: (page) => [
-      heading(`${saga}: waiting in ${step}`, {back: {label: "Sagas", href: href({})}, status: sagaBadge(status)}),
+      heading(`${saga}: waiting in ${step}`, {
+        back: {label: "Sagas", href: href({})},
+        status: sagaBadge(status),
+        actions: mayChange && status === "PARKED" && page.items.length > 0 && parkedActions(source, saga, step),
+      }),
       h("div", {class: "columns"},
         h("div", {class: "stack"},
           card("Instances", page.items.length === 0 ? empty("None left", "No instance waits in this step.") : table([

@@ -60,7 +60,13 @@ public final class StartupCheck {
         }
         var findings = new Findings();
         findings.run("the database", TIMEOUT, new DatabaseCheck(deployment)::settings);
-        findings.lines().forEach(it -> log.warn("{}", it));
+        for (String line : findings.lines()) {
+            if (line.startsWith("NOT_CHECKED:")) {
+                log.warn("{}. The service starts without this check; verify the setting yourself", line);
+            } else {
+                log.warn("{}", line);
+            }
+        }
     }
 
     private void watch() throws InterruptedException {
@@ -75,7 +81,10 @@ public final class StartupCheck {
                     problems.ended(policies, "The result of the check of the broker's policies has changed");
                 }
                 if (!findings.lines().isEmpty()) {
-                    problems.occurred(found, found);
+                    String advice = findings.has("NOT_CHECKED")
+                            ? ". The check will be retried; if this persists, check access to the management API"
+                            : "";
+                    problems.occurred(found, found + advice);
                 }
                 policies = found;
             } while (!Waits.happens(closed, interval));

@@ -96,7 +96,10 @@ public final class Outages {
 
     private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
         String cause = Failures.describeOutage(failure);
-        problems.occurred("database", "Messages are waiting, because " + cause);
+        problems.occurred(
+                "database",
+                "Messages are waiting, because %s. Warren retries until the database accepts the work"
+                        .formatted(cause));
         waiting.put(Thread.currentThread(), cause);
         pause(delivery, backoff);
     }

@@ -55,13 +55,19 @@ public sealed interface Outcome {
             if (cause == null) {
                 return new Failure(reason, retries);
             }
-            boolean isPermanent = Failures.isAboutValues(cause)
-                    || cause instanceof UnreadableMessageException
-                    || cause instanceof MessageTooLargeException
-                    || Failures.causes(cause).stream().anyMatch(NonRetryableException.class::isInstance);
-            return isPermanent
+            return isCausedByMessage()
                     ? Failure.permanent(reason)
-                    : Failure.passing(reason).retried(retries, cause);
+                    : Failure.passing(reason).retried(retries);
+        }
+
+        /** Returns whether the exception is of a kind that is never retried. */
+        public boolean isCausedByMessage() {
+            return cause != null
+                    && (Failures.isAboutValues(cause)
+                            || cause instanceof UnreadableMessageException
+                            || cause instanceof MessageTooLargeException
+                            || Failures.causes(cause).stream()
+                                    .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it)));
         }
 
         /** Null where the reason says it all. */

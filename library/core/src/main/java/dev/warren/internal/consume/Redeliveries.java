@@ -103,7 +103,10 @@ final class Redeliveries {
                 log.debug("Stopped processing a message; the broker will redeliver it");
             } catch (RuntimeException | Error e) {
                 Link.abort(delivery.channel());
-                log.error("A message could not be copied or passed to its handler; it will be redelivered", e);
+                log.error(
+                        "A message could not be copied or passed to its handler; it will be redelivered. If this"
+                                + " repeats, fix the cause",
+                        e);
             } finally {
                 jobs.decrementAndGet();
             }

@@ -118,7 +118,8 @@ public final class RetryQueueWatch implements AutoCloseable {
             if (connection.isOpen() && !closed.isDone()) {
                 problems.occurred(
                         queue,
-                        "Cannot check whether messages leave retry queue %s on time: %s"
+                        ("Cannot check whether messages leave retry queue %s on time: %s. Late retries may go"
+                                        + " unnoticed. If this persists, check the queue and the service's permissions")
                                 .formatted(queue, BrokerTrouble.inWords(e)));
             }
         }

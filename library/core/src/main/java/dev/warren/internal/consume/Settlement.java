@@ -71,7 +71,8 @@ final class Settlement {
                 submit(event.delivery(), () -> {
                     if (failed.mayHaveCommitted() && copies.isInInbox(event)) {
                         log.warn(
-                                "Message {} was committed, although its transaction reported a failure: {}",
+                                "Message {} was committed, although its transaction reported a failure: {}. It counts"
+                                        + " as handled, so no action is needed",
                                 describe(event.delivery()),
                                 failed.reason());
                         finish(event, Outcome.Done.HANDLED);
@@ -160,7 +161,9 @@ final class Settlement {
                     describe(source.delivery()),
                     source.recipient().label(),
                     copy.attempt(),
-                    copy.parked() ? "is parked as a dead letter" : "will be retried",
+                    copy.parked()
+                            ? "is not retried until you fix the cause and redrive it. It is parked as a dead letter"
+                            : "will be retried",
                     details);
         } finally {
             MDC.clear();
@@ -186,7 +189,10 @@ final class Settlement {
             } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError | OutOfMemoryError e) {
                 Link.abort(delivery.channel());
                 log.error(
-                        "The outcome of message {} could not be stored; it will be redelivered", describe(delivery), e);
+                        "The outcome of message {} could not be stored; it will be redelivered. If this repeats, fix"
+                                + " the cause",
+                        describe(delivery),
+                        e);
             }
         });
     }

@@ -98,7 +98,11 @@ public final class ProgressMonitor implements AutoCloseable {
                 if (stall.isEmpty()) {
                     stalls.ended(kind.label(), "The stall of kind '" + kind.label() + "' has ended");
                 } else if (!closing.isDone()) {
-                    stalls.occurred(kind.label(), "Work of kind '" + kind.label() + "' has stalled: " + stall);
+                    stalls.occurred(
+                            kind.label(),
+                            ("Work of kind '%s' has stalled: %s. Check the database and the broker in the service's"
+                                            + " health details, then look for database locks and take a thread dump")
+                                    .formatted(kind.label(), stall));
                 }
             }
         } while (!Waits.happens(closing, TICK));

@@ -44,6 +44,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private boolean borrowedAutoCommit;
     private boolean ownsTransaction;
     private boolean returned;
+    private Driver.@Nullable Statements nextCommit;
 
     private BorrowedConnection(ConnectionWatchdog.Use use, Connection pooled) {
         this.use = use;
@@ -115,6 +116,13 @@ public final class BorrowedConnection implements AutoCloseable {
                 close();
                 return null;
             }
+            case "commit" -> {
+                Driver.Statements instead = nextCommit;
+                nextCommit = null;
+                if (instead != null) {
+                    return instead.run();
+                }
+            }
             case "abort" -> {
                 Eviction.abort(pooled);
                 return null;
@@ -153,6 +161,18 @@ public final class BorrowedConnection implements AutoCloseable {
             changes.restoreSchema();
             pooled.commit();
             changes.committed();
+        }
+    }
+
+    /** Replaces the next call of {@code commit} on {@link #connection}; null restores it. */
+    public void replaceCommit(Driver.@Nullable Statements instead) {
+        nextCommit = instead;
+    }
+
+    /** Ends as a transaction manager does. If auto-commit was on, that commits what its callbacks have written. */
+    public void restoreAutoCommit() throws SQLException {
+        if (!returned && !Eviction.isBroken(pooled)) {
+            pooled.setAutoCommit(borrowedAutoCommit);
         }
     }
 

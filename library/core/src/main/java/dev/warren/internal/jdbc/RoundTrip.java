@@ -82,7 +82,8 @@ final class RoundTrip {
     private void close(String reason) {
         if (Driver.isWaiting(driver) && !driver.getQueryExecutor().isClosed()) {
             log.warn(
-                    "Thread {} has waited {} s for the database's response, and {}. Warren closes the connection",
+                    "Thread {} has waited {} s for the database's response, and {}. Warren closes the connection, so"
+                            + " the statement fails. If this repeats, check the database, the network and any proxy",
                     user.getName(),
                     age().toSeconds(),
                     reason);

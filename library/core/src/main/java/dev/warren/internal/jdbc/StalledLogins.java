@@ -1,11 +1,11 @@
 package dev.warren.internal.jdbc;
 
-import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
 import dev.warren.internal.log.ProblemLog;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports a pool whose own thread waits for the database to finish a login. The driver has no deadline for that by

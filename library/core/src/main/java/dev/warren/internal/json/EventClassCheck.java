@@ -50,8 +50,12 @@ public final class EventClassCheck {
         shape.parts().stream()
                 .filter(part -> !part.equals(event))
                 .forEach(part -> codec.cannotCreate(event, part)
-                        .ifPresent(it ->
-                                log.warn("{} cannot be read if it contains a {}: {}. {}", event, part, it, CREATE)));
+                        .ifPresent(it -> log.warn(
+                                "{} cannot be read if it contains a {}: {}. Such events become dead letters." + " {}",
+                                event,
+                                part,
+                                it,
+                                CREATE)));
         List<String> renamings = shape.parts().stream()
                 .flatMap(EventClassCheck::renamings)
                 .distinct()

@@ -27,11 +27,11 @@ public record ListenerTransaction(
         return new ListenerTransaction(Optional.empty(), false, failure -> false, flush);
     }
 
-    interface Call {
+    public interface Call {
         void run() throws Exception;
     }
 
-    void run(Connection transaction, Call listener) throws Exception {
+    public void run(Connection transaction, Call listener) throws Exception {
         try (var calls = AdvisedCalls.begin(transaction, this)) {
             if (readOnly) {
                 runReadOnly(transaction, listener);

@@ -2,10 +2,10 @@ package dev.warren.internal.listener;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.Event;
 import dev.warren.internal.json.EventTypes;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.NonRetryableException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
@@ -64,12 +64,19 @@ public final class Signature {
     private final Type event;
     private final boolean suspends;
     private final Completion completion;
+    private final Class<? extends Annotation> eventAnnotation;
 
     /**
      * @param result the method's return type
      * @throws IllegalArgumentException if a listener cannot have this signature
      */
-    public Signature(String name, List<Parameter> parameters, Type result, Completion completion) {
+    public Signature(
+            String name,
+            List<Parameter> parameters,
+            Type result,
+            Completion completion,
+            Class<? extends Annotation> eventAnnotation) {
+        this.eventAnnotation = eventAnnotation;
         Type last = parameters.isEmpty() ? null : parameters.getLast().payload();
         suspends = last != null && raw(last).getName().equals(CONTINUATION);
         this.parameters = List.copyOf(parameters.subList(0, parameters.size() - (suspends ? 1 : 0)));
@@ -89,14 +96,16 @@ public final class Signature {
         checkResult(name, suspends && last != null ? last : result, suspends);
     }
 
-    private static void requireSupported(Class<?> type) {
+    private void requireSupported(Class<?> type) {
         String remedy = switch (type.getName()) {
             case "com.rabbitmq.client.Channel", "io.micronaut.rabbitmq.bind.RabbitAcknowledgement" ->
                 "Warren acknowledges the message after the commit; throw an exception to reject it";
             case "org.springframework.amqp.core.Message", "com.rabbitmq.client.BasicProperties", "[B" ->
                 "Take the event and a MessageMetadata instead";
             default ->
-                Collection.class.isAssignableFrom(type) && !type.isAnnotationPresent(Event.class) && type.isInterface()
+                Collection.class.isAssignableFrom(type)
+                                && !type.isAnnotationPresent(eventAnnotation)
+                                && type.isInterface()
                         ? "Take one event, and set batchSize to handle several in one transaction"
                         : null;
         };
@@ -125,7 +134,7 @@ public final class Signature {
                     ("Warren cannot wait for the %s that it returns, so the event would count as"
                                     + " handled before the work is done. Wait for it in the method")
                             .formatted(type.getName()));
-        } else if (type.isAnnotationPresent(Event.class) && !type.isAssignableFrom(raw(event))) {
+        } else if (type.isAnnotationPresent(eventAnnotation) && !type.isAssignableFrom(raw(event))) {
             throw new IllegalArgumentException(
                     "the %s that it returns would not be sent. Publish it with WarrenTemplate, and return void"
                             .formatted(type.getSimpleName()));
@@ -150,11 +159,11 @@ public final class Signature {
 
     /** Returns the event class, or those that a sealed type permits. */
     public List<Class<?>> events() {
-        return EventTypes.of(raw(event), type -> type.isAnnotationPresent(Event.class));
+        return EventTypes.of(raw(event), type -> type.isAnnotationPresent(eventAnnotation));
     }
 
     /** Returns the event's type if its type arguments determine how it is read. */
-    Optional<ParameterizedType> genericEvent() {
+    public Optional<ParameterizedType> genericEvent() {
         return event instanceof ParameterizedType generic
                         && events().equals(List.of(raw(event)))
                         && Stream.of(generic.getActualTypeArguments()).anyMatch(it -> raw(it) != Object.class)

@@ -77,7 +77,11 @@ public final class ConsumerGate implements Listener.Gate {
             problems.ended("database", "The database accepts writes again, and consuming resumes");
         } catch (SQLException | RuntimeException e) {
             failure = Failures.describeOutage(e);
-            problems.occurred("database", "Consuming is paused, because " + failure);
+            problems.occurred(
+                    "database",
+                    ("Consuming is paused, because %s. Messages stay queued, and consuming resumes automatically when"
+                                    + " the database accepts writes")
+                            .formatted(failure));
         } finally {
             probedAt = System.nanoTime();
             isProbing = false;

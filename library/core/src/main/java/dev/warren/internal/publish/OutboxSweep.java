@@ -200,12 +200,17 @@ public final class OutboxSweep {
                 parking.park(transaction, id, reason, now);
                 return true;
             });
-            log.error("Message {} cannot be published and is parked as a dead letter: {}", id, reason);
+            log.error(
+                    "Message {} cannot be published and is parked as a dead letter: {}. Fix the cause, then redrive or"
+                            + " discard it",
+                    id,
+                    reason);
             problems.ended("parking", "Messages that cannot be published are moved to the dead letters again");
         } catch (SQLException | RuntimeException | OutOfMemoryError e) {
             problems.occurred(
                     "parking",
-                    "Message %s cannot be published (%s) and stays in the outbox, because it cannot be parked: %s"
+                    ("Message %s cannot be published (%s) and stays in the outbox, because it cannot be parked: %s."
+                                    + " Warren retries both; if this persists, fix either cause")
                             .formatted(id, reason, Failures.reason(e)));
         }
     }
@@ -277,7 +282,11 @@ public final class OutboxSweep {
                 .map(Failures::describeOutage)
                 .orElse(null);
         if (outage != null) {
-            problems.occurred("outage", "The outbox is not swept until the database recovers: " + outage);
+            problems.occurred(
+                    "outage",
+                    ("The outbox is not swept until the database recovers: %s. Its messages are kept, and the sweep"
+                                    + " resumes automatically")
+                            .formatted(outage));
         } else if (Failures.isLostConnection(failure)) {
             polls.hurry();
         } else {

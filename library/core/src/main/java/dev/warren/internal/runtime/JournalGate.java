@@ -33,9 +33,9 @@ final class JournalGate {
         }
         if (trouble != null) {
             log.warn(
-                    "The journal stream is unavailable."
-                            + " Publishing continues, but new events may be missing from the"
-                            + " journal: {}. If the broker has no journal, set messaging.topology.journal to false",
+                    "The journal stream is unavailable. Publishing continues, but new events may be missing from the"
+                            + " journal: {}. If the broker has no journal, set messaging.topology.journal to false;"
+                            + " otherwise restore the stream",
                     trouble);
         }
     }

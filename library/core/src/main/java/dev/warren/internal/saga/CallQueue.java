@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
 
 /**
@@ -27,6 +28,7 @@ public final class CallQueue {
 
     private final int concurrency;
     private final ScheduledExecutorService timer;
+    private final IntSupplier permitted;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int running;
     private long windowStart = System.nanoTime();
@@ -36,7 +38,9 @@ public final class CallQueue {
     private boolean isExpiryScheduled;
     private boolean isStopped;
 
-    CallQueue(int concurrency, ScheduledExecutorService timer) {
+    /** @param permitted how many calls the rate limit and the circuit breaker permit now */
+    CallQueue(int concurrency, ScheduledExecutorService timer, IntSupplier permitted) {
+        this.permitted = permitted;
         this.concurrency = concurrency;
         this.timer = timer;
     }
@@ -44,7 +48,8 @@ public final class CallQueue {
     /** Returns how many more calls can start soon. */
     public synchronized int room() {
         moveWindow();
-        return isStopped ? 0 : Math.max(0, concurrency - pending() + Math.max(endedInWindow, endedInLastWindow));
+        int places = concurrency - pending() + Math.max(endedInWindow, endedInLastWindow);
+        return isStopped ? 0 : Math.max(0, Math.min(places, permitted.getAsInt() - waiting.size()));
     }
 
     /** Returns whether a new call may be offered. Otherwise it joins the backlog, which goes first unless no call runs. */

@@ -3,10 +3,14 @@ package dev.warren.internal.saga;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.limit.Guard;
+import dev.warren.internal.limit.Limits;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Settings;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +46,7 @@ public final class Calls {
 
     private final ProblemLog problems = new ProblemLog(log);
     private final Map<String, CallQueue> queues = new ConcurrentHashMap<>();
+    private final Map<String, Guard> guards = new ConcurrentHashMap<>();
     private final Set<Watch> running = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isWatching = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -56,7 +62,28 @@ public final class Calls {
     }
 
     public CallQueue of(String effect) {
-        return queues.computeIfAbsent(effect, it -> new CallQueue(concurrency, timer));
+        return queues.computeIfAbsent(effect, it -> new CallQueue(concurrency, timer, () -> roomOf(it)));
+    }
+
+    private int roomOf(String effect) {
+        Guard guard = guard(effect);
+        return guard == null ? Integer.MAX_VALUE : guard.room();
+    }
+
+    /** To be called before the first call. */
+    public void limit(String effect, Limits limits) {
+        if (!limits.isEmpty()) {
+            guards.put(effect, new Guard("effect " + effect, limits, CHECK_INTERVAL, Clock.systemUTC()));
+        }
+    }
+
+    /** Returns null for an effect without limits. */
+    public @Nullable Guard guard(String effect) {
+        return guards.get(effect);
+    }
+
+    public Collection<Guard> guards() {
+        return guards.values();
     }
 
     public int pending() {
@@ -127,7 +154,9 @@ public final class Calls {
                 thread.interrupt();
                 problems.occurred(
                         effect,
-                        "A call of effect %s has exceeded its timeout of %s and is interrupted"
+                        ("A call of effect %s has exceeded its timeout of %s and is interrupted, which can fail the"
+                                        + " attempt. If this repeats, check the system that it calls, or raise the step's"
+                                        + " timeout")
                                 .formatted(effect, Settings.written(timeout)),
                         place);
             }

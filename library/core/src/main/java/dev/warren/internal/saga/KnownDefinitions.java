@@ -90,6 +90,14 @@ public final class KnownDefinitions {
                 .toList();
     }
 
+    /** Returns whether each saga ran with this definition more recently than with any other. Call it before {@link #register}. */
+    public boolean ranLast(Connection connection) throws SQLException {
+        String latest = """
+                select distinct on (saga) fingerprint from /*warren.*/warren_saga_definitions order by saga, seen_at desc""";
+        return Sql.select(connection, latest, row -> row.text("fingerprint"))
+                .containsAll(List.of(fingerprints.elements()));
+    }
+
     public void register(Connection transaction) throws SQLException {
         for (Own it : new TreeMap<>(own).values()) {
             var steps = Sql.array("text", it.steps(), step -> step);

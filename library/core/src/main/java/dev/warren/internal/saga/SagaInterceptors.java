@@ -58,7 +58,8 @@ public final class SagaInterceptors {
         } catch (Exception | LinkageError | AssertionError e) {
             problems.occurred(
                     saga,
-                    "An instance of saga %s starts without headers, because an interceptor failed for its data: %s"
+                    ("An instance of saga %s starts without headers, because an interceptor failed for its data: %s."
+                                    + " If the saga needs the headers, make the interceptor accept the saga's data")
                             .formatted(saga, e),
                     e);
             return Map.of();
@@ -87,7 +88,11 @@ public final class SagaInterceptors {
                 throw e;
             }
             if (outcome.state() == Future.State.SUCCESS) {
-                log.warn("An interceptor failed after {} had succeeded", message.type(), e);
+                log.warn(
+                        "An interceptor failed after {} had succeeded. The failure is ignored and causes no retry. Fix"
+                                + " the interceptor",
+                        message.type(),
+                        e);
             }
         }
         if (!outcome.isDone()) {

@@ -52,7 +52,9 @@ public final class StrandedInstances {
             if (System.nanoTime() - it.last() > FORGOTTEN_AFTER.toNanos()) {
                 taken(it.fingerprint());
             } else if (other == null || !other.isRunning()) {
-                problems.occurred(it.fingerprint(), it.description());
+                problems.occurred(
+                        it.fingerprint(),
+                        "A saga instance waits for a newer release that is not running. " + it.description());
                 found.add(new Unfinished(
                         Unfinished.Kind.DUE,
                         Duration.ofNanos(System.nanoTime() - it.first()),

@@ -3,8 +3,10 @@ package dev.warren.internal.schema;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.TableMarkers;
+import dev.warren.messaging.database.ChainedTransactions;
 import dev.warren.messaging.database.Forwarding;
 import dev.warren.messaging.database.JdbcTransactions;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,7 +30,7 @@ public record Schema(@Nullable String name) {
     public static final List<String> TABLES = List.of("""
             inbox outbox publishing suspects dead_letters dead_letter_audit redrives erased_subjects caught_up
             ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit
-            warren_services warren_saga_definitions warren_saga_calls""".split("\\s"));
+            warren_services warren_saga_definitions warren_saga_calls warren_pauses""".split("\\s"));
 
     private interface Wrapper {
         Object wrapped();
@@ -39,6 +41,25 @@ public record Schema(@Nullable String name) {
     private interface WrappedConnection extends Connection, Wrapper {}
 
     private interface WrappedDataSource extends DataSource, Wrapper {}
+
+    private record Chained(Schema schema, ChainedTransactions manager) implements ChainedTransactions {
+
+        @Override
+        public void run(Sql.Work<?> work) throws SQLException {
+            manager.run(transaction -> work.in(schema.on(transaction)));
+        }
+
+        @Override
+        public boolean acceptsConnection() {
+            return manager.acceptsConnection();
+        }
+
+        /** The connection is from a data source that has the schema. */
+        @Override
+        public void runOn(Connection connection, Sql.Work<?> work, Runnable endsWithCommit) throws SQLException {
+            manager.runOn(connection, work, endsWithCommit);
+        }
+    }
 
     /** Returns the schema that a data source was {@linkplain #on(DataSource) given}. */
     public static Schema of(DataSource database) {
@@ -73,6 +94,9 @@ public record Schema(@Nullable String name) {
     public Transactions on(Transactions transactions) {
         if (name == null) {
             return transactions;
+        }
+        if (transactions instanceof ChainedTransactions chained) {
+            return new Chained(this, chained);
         }
         return transactions instanceof JdbcTransactions plain
                 ? Transactions.of(on(plain.database()))

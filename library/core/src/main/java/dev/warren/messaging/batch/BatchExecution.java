@@ -124,7 +124,11 @@ final class BatchExecution<I, S> {
                 problems.allEnded("Expired deadlines can be queried again");
             }
         } catch (SQLException | RuntimeException e) {
-            problems.occurred("deadlines", "Could not query the database for expired deadlines: " + Failures.reason(e));
+            problems.occurred(
+                    "deadlines",
+                    ("Could not query the database for expired deadlines: %s. They are kept, and the query will be"
+                                    + " retried")
+                            .formatted(Failures.reason(e)));
         }
     }
 
@@ -198,7 +202,7 @@ final class BatchExecution<I, S> {
     }
 
     private static void report(Arrival<?, ?> arrival, Throwable cause) {
-        log.error("Input {} {}", arrival.name(), Failure.reasonOf(cause));
+        log.error("Input {} {}. {}", arrival.name(), Failure.reasonOf(cause), Outcomes.consequenceOfFailure(arrival));
         Tracing.fail(arrival.span(), cause.getClass().getSimpleName());
     }
 
@@ -215,7 +219,10 @@ final class BatchExecution<I, S> {
         }
         String diagnosis = Failures.describeOutage(cause);
         if (intake.trouble() == null) {
-            log.warn("Consuming is paused and commands are rejected until the database recovers: {}", diagnosis);
+            log.warn(
+                    "Consuming is paused and commands are rejected until the database recovers: {}. Messages stay"
+                            + " queued, and consuming resumes automatically",
+                    diagnosis);
         }
         intake.closeForOutage(diagnosis, cause);
         intake.forgetStale();

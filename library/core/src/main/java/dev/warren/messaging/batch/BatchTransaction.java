@@ -132,7 +132,11 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             }
             service.states().committed(fold.changes());
         } catch (RuntimeException e) {
-            log.error("A post-commit callback failed; the batch itself was committed", e);
+            log.error(
+                    "A post-commit callback failed; the batch itself was committed. Its events will be sent, but its"
+                            + " effects may not have started and its commands may get no response. Fix the cause, and"
+                            + " check the states that wait for an effect",
+                    e);
         }
         fold.settlements.forEach(it -> it.getKey().settle(it.getValue()));
     }

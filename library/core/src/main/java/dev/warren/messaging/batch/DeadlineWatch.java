@@ -125,7 +125,10 @@ final class DeadlineWatch<S, I> {
         try {
             plain.run(states, transaction -> extend(transaction, now));
         } catch (SQLException | RuntimeException e) {
-            log.warn("Deadlines could not be extended by the downtime yet: {}", Failures.reason(e));
+            log.warn(
+                    "Deadlines could not be extended by the downtime yet: {}. Warren retries, and no deadline expires"
+                            + " until that succeeds",
+                    Failures.reason(e));
         }
     }
 

@@ -121,7 +121,9 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
         } catch (RuntimeException | Error e) {
             // This is the only thread that decides, so it continues whatever the failure was.
             log.error(
-                    "A batch of {} inputs failed unexpectedly; the broker will redeliver its messages",
+                    "A batch of {} inputs failed unexpectedly; the broker will redeliver its messages. Its unfinished"
+                            + " commands fail, and its unfinished effect results are dropped. Fix the cause, and check"
+                            + " the states that wait for an effect",
                     batch.size(),
                     e);
             execution.pause();

@@ -78,15 +78,34 @@ final class Outcomes<I, S> {
             if (outcome.failure() == null) {
                 log.info("{} handled, published {}", arrival.name(), outcome.saidTypes());
             } else {
-                log.warn("{} refused: {}", arrival.name(), outcome.failure().getMessage());
+                log.warn(
+                        "{} refused: {}. {}",
+                        arrival.name(),
+                        outcome.failure().getMessage(),
+                        consequenceOfFailure(arrival));
             }
         } catch (RuntimeException e) {
             // A log that fails must not keep anybody from his answer.
-            log.error("Could not log the outcome of a message or command", e);
+            log.error(
+                    "Could not log the outcome of a message or command. The outcome itself is not affected. Check the"
+                            + " logging configuration",
+                    e);
         } finally {
             // Nothing else is mentioned on the thread that decides.
             MDC.clear();
         }
+    }
+
+    /** Describes, for the log, what becomes of an input that has failed and what the reader should do. */
+    static String consequenceOfFailure(Arrival<?, ?> arrival) {
+        return switch (arrival) {
+            case Arrival.Event<?, ?> event -> "The message is retried or parked as a dead letter";
+            case Arrival.Command<?, ?> command -> "The caller receives this failure and decides whether to retry";
+            case Arrival.Result<?, ?> result ->
+                "This result of an effect is dropped, so its state waits for its deadline, if it has one."
+                        + " Fix the cause, and check that state";
+            case Arrival.Due<?, ?> due -> "This deadline is retried in a minute. If this repeats, fix the cause";
+        };
     }
 
     private static void mention(String key, @Nullable String value) {

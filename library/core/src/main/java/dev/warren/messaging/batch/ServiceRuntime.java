@@ -12,6 +12,7 @@ import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.internal.owner.TableOwner;
 import dev.warren.internal.publish.OutboxSweep;
+import dev.warren.internal.publish.SweptOutbox;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
@@ -180,7 +181,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 machine.tracing());
         sweep = new OutboxSweep(
                 database.transactions(),
-                database.outbox(),
+                new SweptOutbox(machine.clock(), configuration.outbox().claimAge()),
                 relay,
                 configuration.outbox(),
                 (transaction, id, reason, now) ->

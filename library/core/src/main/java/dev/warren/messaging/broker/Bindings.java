@@ -264,7 +264,10 @@ public final class Bindings implements Upkeep {
             String reason = UntrustedPeerException.of("the management API at one of " + management.nodes(), e)
                     .map(Throwable::getMessage)
                     .orElseGet(e::getMessage);
-            log.warn("Could not check for missing bindings, so all bindings are declared again: {}", reason);
+            log.warn(
+                    "Could not check for missing bindings, so all bindings are declared again: {}. A lost binding is"
+                            + " restored without being reported. If this repeats, check access to the management API",
+                    reason);
             return Optional.empty();
         }
     }

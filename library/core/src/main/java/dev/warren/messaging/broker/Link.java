@@ -179,8 +179,8 @@ public final class Link implements AutoCloseable {
                 why -> {
                     blocked = true;
                     log.warn(
-                            "The broker has blocked connection {}: {}."
-                                    + " Messages stay in the outbox until the broker's alarm clears",
+                            "The broker has blocked connection {}: {}. Messages stay in the outbox until the broker's"
+                                    + " alarm clears. Free memory or disk space on the broker",
                             name,
                             why);
                 },

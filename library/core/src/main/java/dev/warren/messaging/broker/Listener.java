@@ -24,7 +24,8 @@ public final class Listener implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration TICK_WHILE_SUSPENDED = Duration.ofMillis(250);
     private static final Duration STOP = Duration.ofSeconds(2);
 
     /** What a listener looks after besides its deliveries, in the order in which it does. By default nothing. */
@@ -62,7 +63,7 @@ public final class Listener implements AutoCloseable {
     public interface Gate {
         Gate OPEN = isConsuming -> true;
 
-        /** Called right before a consumer is registered, and several times a second afterwards. */
+        /** Called right before a consumer is registered, and at least once a second afterwards. */
         boolean isOpen(boolean isConsuming);
 
         /** How many deliveries of the channel wait to be handled. */
@@ -149,9 +150,8 @@ public final class Listener implements AutoCloseable {
             upkeep.hears(channel, queue);
             link.listenersChanged();
             long restoredAt = System.nanoTime();
-            Duration tick = gate == Gate.OPEN || upkeep.interval().compareTo(TICK) < 0 ? upkeep.interval() : TICK;
             var over = endOf(subscription);
-            while (!Waits.happens(over, tick)) {
+            while (!Waits.happens(over, tick(subscription))) {
                 if (subscription == null) {
                     subscription = subscribeIfOpen(channel, queue);
                     over = endOf(subscription);
@@ -174,6 +174,11 @@ public final class Listener implements AutoCloseable {
                 channel.abort();
             }
         }
+    }
+
+    private Duration tick(@Nullable Subscription subscription) {
+        Duration forGate = subscription == null ? TICK_WHILE_SUSPENDED : TICK;
+        return gate == Gate.OPEN || upkeep.interval().compareTo(forGate) < 0 ? upkeep.interval() : forGate;
     }
 
     private @Nullable Subscription subscribeIfOpen(Channel channel, String queue) throws IOException {

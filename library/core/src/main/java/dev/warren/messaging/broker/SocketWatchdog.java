@@ -68,7 +68,8 @@ final class SocketWatchdog {
             closing = connection.isOpen() ? 0 : closing + 1;
             if (stalled == writeLimit) {
                 log.warn(
-                        "The broker has accepted no data on connection {} for {} s, so the connection is closed",
+                        "The broker has accepted no data on connection {} for {} s, so the connection is closed. It is"
+                                + " reopened automatically. If this repeats, check the network and any proxy",
                         connection.getClientProvidedName(),
                         writeLimit);
             }

@@ -13,45 +13,39 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the parked dead letters by handler, event type and cause. Reasons that differ only in ids and numbers are one
- * cause. With the {@link #INDEX}, the time to read a page does not depend on the number of dead letters. Thread-safe;
- * all methods block.
+ * Reads and acts on several parked dead letters. A group has one handler, event type and cause, and includes only the
+ * rows that the console has indexed. Thread-safe; all methods block.
  */
 @API(status = INTERNAL)
 public final class DeadLetterGroups {
 
-    /** Counting stops here, and so do the actions on a group that block their caller. */
+    /** A forecast for a group tries this many. */
     public static final int MOST_COUNTED = 1_000;
 
     /** A change of its definition needs a new name, because an index that exists is not built again. */
-    public static final String INDEX = "dead_letters_by_cause";
+    public static final String INDEX = "dead_letters_by_group";
 
-    private static final String KEY = """
-            hashtextextended(handler || ' ' || coalesce(type, '') || ' '
-                || regexp_replace(left(reason, 1000), '[0-9A-Za-z_-]*[0-9][0-9A-Za-z_-]*', '#', 'g'), 0)""";
+    private static final String IS_GROUPED = "status = 'PARKED' and indexed_version = version";
 
-    public static final String INDEX_DEFINITION =
-            "on /*warren.*/dead_letters (" + KEY + ", id) where status = 'PARKED'";
+    public static final String INDEX_DEFINITION = "on /*warren.*/dead_letters (cause, id) where " + IS_GROUPED;
 
-    /** Jumps from key to key in the index, because {@code group by} would read every row. */
     private static final String GROUPS = """
-            with recursive keys (key, id) as (
-                (select %1$s, id from /*warren.*/dead_letters where status = 'PARKED' and %1$s <= ? order by 1 desc, 2 desc limit 1)
-                union all
-                select next.* from keys, lateral (
-                    select %1$s, id from /*warren.*/dead_letters
-                    where status = 'PARKED' and %1$s < keys.key order by 1 desc, 2 desc limit 1) as next)
-            select key, handler, type, reason, last_failed_at,
-                   (select count(*) from (select from /*warren.*/dead_letters where status = 'PARKED' and %1$s = page.key
-                                          order by id desc limit %2$s) as counted) as letters
-            from (select * from keys limit ?) as page join /*warren.*/dead_letters using (id) order by key desc""".formatted(KEY, MOST_COUNTED);
+            select key, letters, newest.*
+            from (select cause as key, count(*) as letters from /*warren.*/dead_letters where %1$s
+                  group by cause order by letters desc, key) as groups,
+                lateral (select handler, type, reason, last_failed_at from /*warren.*/dead_letters
+                         where %1$s and cause = key order by id desc limit 1) as newest
+            where %2$s true order by letters desc, key offset ? limit ?""".formatted(IS_GROUPED, DeadLetterRows.IS_OWN);
 
-    private static final String IN_GROUP = " from /*warren.*/dead_letters where status = 'PARKED' and " + KEY + " = ? ";
+    /** Each takes an advisory lock for the ordered events behind it. */
+    private static final int DISCARDED_AT_ONCE = 200;
 
-    /**
-     * @param reason that of the newest dead letter
-     * @param count up to {@link #MOST_COUNTED}
-     */
+    private static final String MEMBER =
+            "select id, message_id, type, reason, handler, attempts, last_failed_at, status";
+    private static final String OWN = " from /*warren.*/dead_letters where " + DeadLetterRows.IS_OWN;
+    private static final String IN_GROUP = OWN + IS_GROUPED + " and cause = ? ";
+
+    /** @param reason that of the newest dead letter */
     public record Group(
             long key, String handler, @Nullable String type, String reason, long count, Instant lastFailedAt) {}
 
@@ -87,22 +81,44 @@ public final class DeadLetterGroups {
         this.database = database;
     }
 
-    /** Returns the groups in descending order of their keys, starting at {@code from}. */
+    /** Returns the groups from the largest to the smallest, and skips the first {@code from}. */
     public List<Group> list(long from, int limit) throws SQLException {
-        return Sql.select(database, GROUPS, DeadLetterGroups::group, from, limit);
+        return Sql.select(database, GROUPS, DeadLetterGroups::group, letters.service(), from, limit);
     }
 
     /** Returns the dead letters of a group, newest first, starting below an id. */
     public List<Member> members(long key, @Nullable UUID below, int limit) throws SQLException {
-        String select = "select id, message_id, type, reason, handler, attempts, last_failed_at" + IN_GROUP
-                + "and id < ? order by id desc limit ?";
+        String select = MEMBER + IN_GROUP + "and id < ? order by id desc limit ?";
         return Sql.select(
-                database, select, DeadLetterGroups::member, key, below == null ? new UUID(-1, -1) : below, limit);
+                database,
+                select,
+                DeadLetterGroups::member,
+                letters.service(),
+                key,
+                below == null ? new UUID(-1, -1) : below,
+                limit);
+    }
+
+    /** Returns these dead letters, the parked ones first. */
+    public List<Member> find(List<UUID> ids) throws SQLException {
+        String select = MEMBER + OWN + "id = any(?) order by status <> 'PARKED', id desc";
+        return Sql.select(database, select, DeadLetterGroups::member, letters.service(), Sql.ids(ids));
+    }
+
+    /** Returns the ids of the parked dead letters that match, oldest first. */
+    public List<UUID> matching(Filter filter) throws SQLException {
+        return letters.parkedIds(filter);
     }
 
     /** Returns the ids of a group's oldest dead letters. */
     public List<UUID> oldest(long key, int limit) throws SQLException {
-        return Sql.select(database, "select id" + IN_GROUP + "order by id limit ?", row -> row.id("id"), key, limit);
+        return Sql.select(
+                database,
+                "select id" + IN_GROUP + "order by id limit ?",
+                row -> row.id("id"),
+                letters.service(),
+                key,
+                limit);
     }
 
     /** Like {@link DeadLetters#forecast(Filter, boolean)}, for these dead letters. */
@@ -113,6 +129,21 @@ public final class DeadLetterGroups {
     /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for a whole group. */
     public Redrive redrive(long key, boolean force, String actor) throws SQLException {
         return letters.redrive(oldest(key, Integer.MAX_VALUE), force, actor);
+    }
+
+    /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for these dead letters. */
+    public Redrive redrive(List<UUID> ids, boolean force, String actor) throws SQLException {
+        return letters.redrive(ids, force, actor);
+    }
+
+    /** Discards those that are still parked, and returns their number. Commits in batches. */
+    public int discard(List<UUID> ids, String reason, String actor) throws SQLException {
+        int discarded = 0;
+        for (int from = 0; from < ids.size(); from += DISCARDED_AT_ONCE) {
+            discarded +=
+                    letters.discard(ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
+        }
+        return discarded;
     }
 
     private static Group group(Row row) throws SQLException {
@@ -134,6 +165,6 @@ public final class DeadLetterGroups {
                 row.text("handler"),
                 row.number("attempts"),
                 row.time("last_failed_at"),
-                DeadLetter.Status.PARKED);
+                row.constant(DeadLetter.Status.class, "status"));
     }
 }

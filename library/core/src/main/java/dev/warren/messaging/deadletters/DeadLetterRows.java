@@ -13,8 +13,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The table of dead letters. Stateless; the caller owns the transaction. */
@@ -35,7 +38,7 @@ final class DeadLetterRows {
     private static final String STORE = REOPEN + " where excluded.last_failed_at > dead_letters.last_failed_at";
 
     /** Leaves out the rows of other services in shared tables. A redrive would send them to this service's queue. */
-    private static final String IS_OWN = """
+    static final String IS_OWN = """
             not exists (select from /*warren.*/warren_services
                         where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) and\s""";
 
@@ -65,6 +68,16 @@ final class DeadLetterRows {
     private static final String MATCHING = """
             (?::text is null or status = ?) and (?::text is null or type = ?)
             and (?::text is null or position(lower(?) in lower(reason)) > 0)""";
+
+    private static final String DISCARD = """
+            with discarded as (
+                update /*warren.*/dead_letters
+                set status = 'DISCARDED', version = version + 1, indexed_version = indexed_version + 1
+                where id = any(?) and status = 'PARKED' returning id, message_id, handler),
+            audited as (
+                insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, note, at)
+                select id, message_id, 'DISCARDED', ?, ?, ? from discarded)
+            select handler, message_id from discarded""";
 
     private final Participant participant;
     private final UnpublishedEvents unpublished;
@@ -179,6 +192,21 @@ final class DeadLetterRows {
                 "update /*warren.*/dead_letters set status = ?, version = version + 1 where id = ?",
                 status,
                 id);
+    }
+
+    /** Discards and audits those that are parked, and returns their message ids by handler. */
+    Map<String, List<String>> discard(Connection transaction, List<UUID> ids, Audit.Entry entry) throws SQLException {
+        return Sql.select(
+                        transaction,
+                        DISCARD,
+                        row -> Map.entry(row.text("handler"), row.text("message_id")),
+                        Sql.ids(ids),
+                        entry.actor(),
+                        entry.note(),
+                        entry.at())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, TreeMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /** @return false if another row is the same message */

@@ -299,13 +299,30 @@ public final class DeadLetters implements AutoCloseable {
         var successors = new ArrayList<Message>();
         DeadLetter discarded = act(id, Action.DISCARDED, actor, reason, (letter, transaction) -> {
             rows.set(transaction, id, Status.DISCARDED);
-            var turns = new Turns(
-                    participant, Recipient.of(participant, letter.handler()).name());
-            successors.addAll(turns.release(transaction, List.of(letter.messageId())));
-            outbox.insert(transaction, successors, now());
+            successors.addAll(release(transaction, letter.handler(), List.of(letter.messageId())));
         });
         relay.accept(successors);
         return discarded;
+    }
+
+    int discard(List<UUID> ids, String reason, String actor) throws SQLException {
+        var successors = new ArrayList<Message>();
+        int count = Sql.transact(database, transaction -> {
+            var discarded = rows.discard(transaction, ids, new Audit.Entry(Action.DISCARDED, actor, reason, now()));
+            for (var handler : discarded.entrySet()) {
+                successors.addAll(release(transaction, handler.getKey(), handler.getValue()));
+            }
+            return discarded.values().stream().mapToInt(List::size).sum();
+        });
+        relay.accept(successors);
+        return count;
+    }
+
+    private List<Message> release(Connection transaction, String handler, List<String> messageIds) throws SQLException {
+        var successors =
+                new Turns(participant, Recipient.of(participant, handler).name()).release(transaction, messageIds);
+        outbox.insert(transaction, successors, now());
+        return successors;
     }
 
     private DeadLetter act(UUID id, Action action, String actor, @Nullable String note, Deed deed) throws SQLException {
@@ -339,8 +356,15 @@ public final class DeadLetters implements AutoCloseable {
      * @throws RefusedException if another bulk redrive is running in any instance of the service
      */
     public Redrive redrive(Filter filter, boolean force, String actor) throws SQLException {
-        List<UUID> ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
-        return redrive(ids, force, actor);
+        return redrive(parkedIds(filter), force, actor);
+    }
+
+    List<UUID> parkedIds(Filter filter) throws SQLException {
+        return Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
+    }
+
+    String service() {
+        return participant.name();
     }
 
     Redrive redrive(List<UUID> ids, boolean force, String actor) throws SQLException {
@@ -366,8 +390,7 @@ public final class DeadLetters implements AutoCloseable {
      * @param force see {@link #redrive(UUID, boolean, String)}
      */
     public Forecast forecast(Filter filter, boolean force) throws SQLException, InterruptedException {
-        List<UUID> ids = Sql.transact(database, transaction -> rows.ids(transaction, filter.parked()));
-        return forecast(ids, force);
+        return forecast(parkedIds(filter), force);
     }
 
     Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {

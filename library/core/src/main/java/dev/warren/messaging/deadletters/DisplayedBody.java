@@ -3,7 +3,9 @@ package dev.warren.messaging.deadletters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.encoding.Encodings;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.Base64;
@@ -11,7 +13,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a dead letter as an operator sees it. CBOR and Protobuf are converted to JSON.
+ * The body of a message as an operator sees it. CBOR and Protobuf are converted to JSON.
  *
  * @param text null if the body is not text
  * @param base64 null if the body is text
@@ -22,15 +24,20 @@ import org.jspecify.annotations.Nullable;
 public record DisplayedBody(@Nullable String text, @Nullable String base64, long size, boolean truncated) {
 
     public static DisplayedBody of(DeadLetter stored) {
-        DeadLetter letter = stored.readable();
-        byte[] body = letter.body();
-        boolean truncated = body.length < letter.bodySize()
-                || MessageSize.wholeBody(letter.properties()).isPresent();
+        return of(stored.properties(), stored.body(), stored.bodySize());
+    }
+
+    /** @param first the first bytes of a body, or all of them */
+    public static DisplayedBody of(BasicProperties properties, byte[] first, long storedSize) {
+        boolean truncated =
+                first.length < storedSize || MessageSize.wholeBody(properties).isPresent();
+        byte[] body = truncated ? first : Encodings.asJson(properties, first).orElse(first);
+        long size = truncated ? storedSize : body.length;
         var characters = CharBuffer.allocate(body.length);
         // A truncated body may end within a character.
         var result = UTF_8.newDecoder().decode(ByteBuffer.wrap(body), characters, !truncated);
         return result.isError()
-                ? new DisplayedBody(null, Base64.getEncoder().encodeToString(body), letter.bodySize(), truncated)
-                : new DisplayedBody(characters.flip().toString(), null, letter.bodySize(), truncated);
+                ? new DisplayedBody(null, Base64.getEncoder().encodeToString(body), size, truncated)
+                : new DisplayedBody(characters.flip().toString(), null, size, truncated);
     }
 }

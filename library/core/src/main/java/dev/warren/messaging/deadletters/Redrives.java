@@ -155,7 +155,11 @@ final class Redrives implements AutoCloseable {
             } catch (StoppedException e) {
                 end(Redrive.Status.STOPPED, e.getMessage());
             } catch (SQLException | RuntimeException e) {
-                log.error("Redrive {} failed and was stopped; the unsent dead letters stay parked", id, e);
+                log.error(
+                        "Redrive {} failed and was stopped; the unsent dead letters stay parked. Fix the cause, then"
+                                + " start another redrive",
+                        id,
+                        e);
                 end(Redrive.Status.STOPPED, "the redrive failed: " + Failures.reason(e));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -267,8 +271,8 @@ final class Redrives implements AutoCloseable {
             } catch (SQLException e) {
                 // Its row says RUNNING until the next redrive finds that nobody is behind it.
                 log.error(
-                        "Redrive {} ended, but its result could not be stored, so its status is still "
-                                + "RUNNING. The result was: {}",
+                        "Redrive {} ended, but its result could not be stored, so its status is still RUNNING. The"
+                                + " result was: {}. List the dead letters to see which are still parked",
                         id,
                         outcome,
                         e);

@@ -192,9 +192,9 @@ public final class EffectRunner<I, F> {
             result = answer;
         } catch (RuntimeException | Error e) {
             log.error(
-                    "Effect {} threw an exception and has no result."
-                            + " The decider can request it again when the deadline of its state"
-                            + " expires",
+                    "Effect {} threw an exception and has no result. The decider can request it again when the"
+                            + " deadline of its state expires. Make Effects.perform return a result even if the call"
+                            + " fails",
                     effect.getClass().getSimpleName(),
                     e);
         } finally {

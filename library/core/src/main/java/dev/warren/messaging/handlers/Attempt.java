@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.consume.CommitAndFailException;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.jdbc.Eviction;
@@ -17,9 +18,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,9 @@ final class Attempt {
     final List<Message> published = Collections.synchronizedList(new ArrayList<>());
     /** Held events whose turn has come. */
     final List<Message> released = new ArrayList<>();
+
+    /** Ordered events that were left out of the batch, and each need a transaction of their own. */
+    final List<Task> separate = new ArrayList<>();
 
     /** Whether the transaction got as far as calling the handler. */
     boolean called;
@@ -107,6 +113,7 @@ final class Attempt {
         results.clear();
         published.clear();
         released.clear();
+        separate.clear();
         thrown = null;
         committedFailure = null;
         committing = false;
@@ -131,6 +138,7 @@ final class Attempt {
         claim = claimed;
         var unhandled = new ArrayList<UUID>();
         var predecessors = new ArrayList<UUID>();
+        Set<UUID> ready = readyInOrder(transaction, claimed);
         for (Task task : tasks) {
             boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
             if (!claimed.ids().contains(task.inboxId())) {
@@ -138,8 +146,13 @@ final class Attempt {
             } else if (invoker.isStopping() || (called && System.nanoTime() - deadline > 0)) {
                 results.add(Optional.empty());
                 unhandled.add(task.inboxId());
-            } else if (hasOrder
-                    && task.handler().ordered()
+            } else if (mayWait(task) && !ready.contains(task.event().id()) && tasks.size() > 1) {
+                // Holding an event takes a lock, which a batch would keep while its other handlers run.
+                results.add(Optional.empty());
+                unhandled.add(task.inboxId());
+                separate.add(task);
+            } else if (mayWait(task)
+                    && !ready.contains(task.event().id())
                     && turns.hold(transaction, task.event().id(), task.delivery(), now)) {
                 results.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
@@ -160,6 +173,25 @@ final class Attempt {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             FailPoint.BEFORE_COMMIT.reached();
         }
+    }
+
+    private static boolean mayWait(Task task) {
+        return task.handler().ordered() && Predecessors.areNamed(task.delivery().properties());
+    }
+
+    /** An event whose predecessor is in this batch is left out, because that is in the inbox before it is handled. */
+    private Set<UUID> readyInOrder(Connection transaction, Claim claimed) throws SQLException {
+        var ordered = new HashMap<UUID, BasicProperties>();
+        for (Task task : tasks) {
+            var recipient = task.incoming().route().recipient();
+            if (mayWait(task)
+                    && claimed.ids().contains(task.inboxId())
+                    && Predecessors.ids(task.delivery().properties()).stream()
+                            .noneMatch(it -> claimed.ids().contains(recipient.inboxId(it)))) {
+                ordered.put(task.event().id(), task.delivery().properties());
+            }
+        }
+        return ordered.isEmpty() ? Set.of() : turns.ready(transaction, ordered);
     }
 
     private void call(Task task, Connection transaction, Claim claimed) throws Throwable {

@@ -53,7 +53,12 @@ final class Executions {
             var attempt = new Attempt(environment, invoker, tasks, null);
             Throwable failure = attempt.run();
             if (failure == null) {
-                return Optional.of(settle(attempt, tasks));
+                List<Task> notStarted = settle(attempt, tasks);
+                for (Task task : attempt.separate) {
+                    inTransaction(task, null);
+                    notStarted.removeIf(it -> it.number() == task.number());
+                }
+                return Optional.of(notStarted);
             }
             revokeClaim(attempt, tasks.getFirst());
             log.info(

@@ -2,6 +2,7 @@ package dev.warren.messaging.handlers;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.internal.limit.Limits;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
@@ -27,7 +28,8 @@ public record HandlerDefinition(
         Retries retries,
         @Nullable Duration timeout,
         Body body,
-        @Nullable Transactions transactions) {
+        @Nullable Transactions transactions,
+        Limits limits) {
 
     public HandlerDefinition(
             @Nullable String givenName,
@@ -37,7 +39,7 @@ public record HandlerDefinition(
             Retries retries,
             @Nullable Duration timeout,
             Body body) {
-        this(givenName, type, ordered, execution, retries, timeout, body, null);
+        this(givenName, type, ordered, execution, retries, timeout, body, null, Limits.NONE);
     }
 
     /** The application's code. */

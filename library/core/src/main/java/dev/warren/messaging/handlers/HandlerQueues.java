@@ -46,6 +46,8 @@ final class HandlerQueues {
     private final Map<String, Channel> channels = new ConcurrentHashMap<>();
     private final List<Listener> formerQueues = new CopyOnWriteArrayList<>();
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
+    private final Set<String> pausedHere = ConcurrentHashMap.newKeySet();
+    private Set<String> pausedEverywhere = Set.of();
     private volatile boolean consuming;
     private boolean closed;
 
@@ -84,7 +86,8 @@ final class HandlerQueues {
         var execution = handler.execution();
         int threads = Math.max(1, execution.concurrency());
         int needed = 2 * threads * execution.batchSize();
-        return Math.min(65_535, Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD)));
+        int wanted = Math.max(needed, Math.min(broker.prefetch(), threads * PREFETCH_PER_THREAD));
+        return (int) Math.min(handler.limits().mostWaiting(), Math.min(65_535, wanted));
     }
 
     private void listen(HandlerDefinition handler) {
@@ -193,7 +196,29 @@ final class HandlerQueues {
     }
 
     synchronized void pause(String name) throws InterruptedException {
-        Listener listener = listeners.remove(known(name).name());
+        pausedHere.add(known(name).name());
+        stop(name);
+    }
+
+    synchronized void resume(String name) {
+        pausedHere.remove(known(name).name());
+        continueUnlessPaused(name);
+    }
+
+    /** @param names of all handlers that are paused in the whole service */
+    synchronized void pauseEverywhere(Set<String> names) throws InterruptedException {
+        pausedEverywhere = names;
+        for (String name : names()) {
+            if (names.contains(name)) {
+                stop(name);
+            } else {
+                continueUnlessPaused(name);
+            }
+        }
+    }
+
+    private void stop(String name) throws InterruptedException {
+        Listener listener = listeners.remove(name);
         try {
             // First, or the broker would deliver the requeued messages here again.
             if (listener != null) {
@@ -206,9 +231,9 @@ final class HandlerQueues {
         }
     }
 
-    synchronized void resume(String name) {
+    private void continueUnlessPaused(String name) {
         HandlerDefinition handler = known(name);
-        if (paused.remove(name)) {
+        if (!pausedHere.contains(name) && !pausedEverywhere.contains(name) && paused.remove(name)) {
             log.info("Handler {} is resumed", name);
             if (handler.hasOwnQueue() && consuming && !closed) {
                 listen(handler);

@@ -34,7 +34,7 @@ record HandlerRoute(Environment environment, HandlerDefinition handler, Workers 
         String subject = handler.ordered() ? Headers.text(event.delivery().properties(), "cloudEvents:subject") : null;
         Object key =
                 subject == null ? event.inboxId() : Objects.requireNonNullElse(handler.givenName(), "") + " " + subject;
-        return new Task(workers.arrivals.incrementAndGet(), key, event, handler);
+        return new Task(workers.arrivals.incrementAndGet(), key, event, handler, System.nanoTime());
     }
 
     @Override

@@ -4,6 +4,9 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.consume.Deliveries;
 import dev.warren.internal.consume.Route;
+import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.limit.Guard;
+import dev.warren.internal.pause.ServicePauses;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
@@ -12,6 +15,7 @@ import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.ChainedTransactions;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
@@ -22,7 +26,9 @@ import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +87,8 @@ public final class Handlers implements QueueConsumer {
     private final SourceQueues sources;
     private final Monitor monitor;
     private final Invoker invoker;
+    private final ServicePauses pauses;
+    private final Map<String, Guard> guards = new HashMap<>();
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
     @Deprecated
@@ -127,9 +135,21 @@ public final class Handlers implements QueueConsumer {
         var executions = new Executions(
                 environment, invoker, deliveries.outages(), new Results(environment, deliveries.meters(), monitor));
         var chained = Optional.of(environment)
-                .filter(it -> !application.managesTransactions()
+                .filter(it -> (!application.managesTransactions()
+                                || (it.transactions() instanceof ChainedTransactions manager
+                                        && manager.acceptsConnection()))
                         && application.interceptors().isEmpty());
-        var shared = new Workers.Shared(executions, queues::isPaused, chained);
+        pauses = new ServicePauses(service.name(), environment.database(), queues::pauseEverywhere);
+        application.handlers().stream()
+                .filter(it -> !it.limits().isEmpty())
+                .forEach(it -> guards.computeIfAbsent(
+                        it.name(),
+                        name -> new Guard(
+                                "handler " + name, it.limits(), GuardedExecution.LONGEST_WAIT, Clock.systemUTC())));
+        guards.values().forEach(it -> it.measure(meters));
+        var guarded = new HashMap<String, GuardedExecution>();
+        guards.forEach((name, guard) -> guarded.put(name, new GuardedExecution(guard, executions, monitor)));
+        var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
         for (var handler : application.handlers()) {
@@ -151,7 +171,23 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public List<String> checkStoredState() throws SQLException {
-        return Sql.transact(environment.database(), application.storedStateCheck());
+        List<String> problems = Sql.transact(environment.database(), application.storedStateCheck());
+        if (problems.isEmpty() && !queues.names().isEmpty()) {
+            followPauses();
+        }
+        return problems;
+    }
+
+    /** The first reading precedes the first delivery, also from the journal. */
+    private void followPauses() throws SQLException {
+        try {
+            pauses.refresh();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("The start was interrupted", e);
+        }
+        Waits.thread("pauses", () -> pauses.follow(environment.machine(), stopping))
+                .start();
     }
 
     private void createWorkers(List<HandlerDefinition> handlers, ConnectionBudget budget, Workers.Shared shared) {
@@ -249,8 +285,25 @@ public final class Handlers implements QueueConsumer {
         return monitor.hasLongCall(queue)
                 || application.handlers().stream()
                         .anyMatch(it -> it.hasOwnQueue()
-                                && queues.isPaused(it.name())
+                                && isHeldBack(it.name())
                                 && it.queue(service).equals(queue));
+    }
+
+    private boolean isHeldBack(String handler) {
+        Guard guard = guards.get(handler);
+        return queues.isPaused(handler) || (guard != null && guard.holdsBack());
+    }
+
+    public ServicePauses pauses() {
+        return pauses;
+    }
+
+    public Collection<Guard> guards() {
+        return guards.values();
+    }
+
+    public List<Unfinished> unfinished() {
+        return queues.names().isEmpty() ? List.of() : pauses.unfinished();
     }
 
     /** Adds the state of each handler to the service's health details. */

@@ -99,7 +99,8 @@ final class Invoker {
             }
             if (chain.failure == null) {
                 log.warn(
-                        "An interceptor failed after handler {} had succeeded: {}",
+                        "An interceptor failed after handler {} had succeeded. The failure is ignored and causes no"
+                                + " retry. Fix the interceptor: {}",
                         task.handler().name(),
                         StackTraces.of(e));
             }
@@ -146,7 +147,8 @@ final class Invoker {
         aborted = true;
         running.forEach((thread, invocation) -> {
             log.warn(
-                    "A handler of {} is still running at shutdown. It is interrupted and its message is requeued. {}",
+                    "A handler of {} is still running at shutdown. It is interrupted and its message is requeued. If"
+                            + " this repeats, check what the handler waits for. {}",
                     invocation.message().type(),
                     StackTraces.of(thread));
             Connection transaction = invocation.transaction();

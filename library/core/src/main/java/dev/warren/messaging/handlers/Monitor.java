@@ -99,7 +99,11 @@ final class Monitor {
     void logOverdue() {
         overdue().filter(it -> !it.logged).forEach(it -> {
             it.logged = true;
-            log.warn("Handler {} is {}", it.task.handler().name(), it.describe());
+            log.warn(
+                    "Handler {} is {}. It keeps running. Check what it waits for, or raise its timeout. {}",
+                    it.task.handler().name(),
+                    it.summary(),
+                    StackTraces.of(it.thread));
         });
     }
 
@@ -127,12 +131,15 @@ final class Monitor {
         }
 
         private String describe() {
-            return "overdue: it has run for %s ms on message %s, and its timeout is %s. %s"
+            return summary() + ". " + StackTraces.of(thread);
+        }
+
+        private String summary() {
+            return "overdue: it has run for %s ms on message %s, and its timeout is %s"
                     .formatted(
                             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began),
                             task.event().id(),
-                            Settings.written(timeout()),
-                            StackTraces.of(thread));
+                            Settings.written(timeout()));
         }
 
         @Override

@@ -29,7 +29,10 @@ record Results(Environment environment, MessageMeters meters, Monitor monitor) {
     }
 
     void fail(Task task, Throwable thrown, boolean mayHaveCommitted) {
-        monitor.countFailure(task);
+        // A circuit breaker decides later whether the failure counts.
+        if (task.handler().limits().isEmpty()) {
+            monitor.countFailure(task);
+        }
         task.incoming()
                 .settle(Outcome.Failed.inTransaction(thrown, task.handler().retries(), mayHaveCommitted));
     }

@@ -13,8 +13,9 @@ import java.util.UUID;
  *
  * @param number in the order of arrival
  * @param key tasks with equal keys never run at the same time
+ * @param arrivedAt a time of {@link System#nanoTime}
  */
-record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition handler) {
+record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition handler, long arrivedAt) {
 
     Delivery delivery() {
         return incoming.delivery();

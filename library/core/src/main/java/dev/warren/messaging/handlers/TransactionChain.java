@@ -1,12 +1,15 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.messaging.database.ChainedTransactions;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.ordering.Predecessors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the transactions of consecutive messages on one connection, and sends each commit together with the next message's
  * {@link Claim}. That saves one round trip in three for a typical handler. Every message still has its own transaction.
  *
- * <p>It works only where Warren itself commits, and where no interceptor has to run between two transactions. It belongs to
+ * <p>It works only where Warren itself commits or the manager is {@link ChainedTransactions}, and where no interceptor has to run between two transactions. It belongs to
  * the thread that created it.
  */
 final class TransactionChain implements AutoCloseable {
@@ -43,6 +46,7 @@ final class TransactionChain implements AutoCloseable {
         return execution.transactional()
                 && task.handler().transactions() == null
                 && execution.batchSize() == 1
+                && task.handler().limits().isEmpty()
                 && !task.handler().ordered()
                 && !Predecessors.areNamed(task.delivery().properties())
                 && !Suspects.isSuspect(task.delivery());
@@ -71,21 +75,56 @@ final class TransactionChain implements AutoCloseable {
             String session = claimed == null
                     ? Claim.applicationName(transaction)
                     : claimed.claim().session();
-            work.in(transaction, claimed == null ? null : claimed.claim());
-            TransactionState.requireNotAborted(transaction);
-            Task following = System.nanoTime() - began < LONGEST.toNanos()
-                            && BorrowedConnection.mayCommitInStatement(transaction)
-                    ? backlog.poll(it -> accepts(it) && mayStart.test(it))
-                    : null;
-            if (following == null) {
-                borrowed.commit();
+            Claim claim = claimed == null ? null : claimed.claim();
+            if (environment.transactions() instanceof ChainedTransactions manager) {
+                transactIn(manager, borrowed, session, it -> {
+                    work.in(it, claim);
+                    return true;
+                });
             } else {
-                commitAndClaim(borrowed, following, session);
+                work.in(transaction, claim);
+                commit(borrowed, session);
             }
         } finally {
             if (next == null) {
                 borrowed.close();
             }
+        }
+    }
+
+    private void transactIn(ChainedTransactions manager, BorrowedConnection borrowed, String session, Sql.Work<?> work)
+            throws SQLException {
+        var hasBegun = new AtomicBoolean();
+        try {
+            manager.runOn(
+                    borrowed.connection(),
+                    transaction -> {
+                        hasBegun.set(true);
+                        return work.in(transaction);
+                    },
+                    () -> borrowed.replaceCommit(() -> {
+                        commit(borrowed, session);
+                        return null;
+                    }));
+        } finally {
+            borrowed.replaceCommit(null);
+            // Otherwise the manager has not ended the transaction, which may hold the claim of an unhandled message.
+            if (hasBegun.get() && next == null) {
+                borrowed.restoreAutoCommit();
+            }
+        }
+    }
+
+    private void commit(BorrowedConnection borrowed, String session) throws SQLException {
+        TransactionState.requireNotAborted(borrowed.connection());
+        Task following = System.nanoTime() - began < LONGEST.toNanos()
+                        && BorrowedConnection.mayCommitInStatement(borrowed.connection())
+                ? backlog.poll(it -> accepts(it) && mayStart.test(it))
+                : null;
+        if (following == null) {
+            borrowed.commit();
+        } else {
+            commitAndClaim(borrowed, following, session);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.broker.Link;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,9 +24,14 @@ final class Workers implements Executor {
     /**
      * What all groups of workers use.
      *
+     * @param guarded by the name of their handler
      * @param chained set if transactions may run in a {@link TransactionChain}
      */
-    record Shared(Executions executions, Predicate<String> isPaused, Optional<Environment> chained) {}
+    record Shared(
+            Executions executions,
+            Predicate<String> isPaused,
+            Map<String, GuardedExecution> guarded,
+            Optional<Environment> chained) {}
 
     final Backlog backlog = new Backlog();
     final AtomicLong arrivals = new AtomicLong();
@@ -94,7 +100,11 @@ final class Workers implements Executor {
             tasks.forEach(task -> Link.abort(task.delivery().channel()));
         } catch (RuntimeException | Error e) {
             tasks.forEach(task -> Link.abort(task.delivery().channel()));
-            log.error("The outcome of {} messages could not be recorded; they will be redelivered", tasks.size(), e);
+            log.error(
+                    "The outcome of {} messages could not be recorded; they will be redelivered. If this repeats, fix"
+                            + " the cause",
+                    tasks.size(),
+                    e);
         } finally {
             MDC.clear();
             var returned = notStarted.stream().map(Task::number).collect(Collectors.toSet());
@@ -117,6 +127,12 @@ final class Workers implements Executor {
         }
         for (Task task : tasks) {
             try {
+                GuardedExecution guarded = shared.guarded().get(task.handler().name());
+                if (guarded != null && !task.isStale() && !isPaused(task)) {
+                    addToLogContext(task);
+                    // Such a handler has no batches, so this is the only task.
+                    return guarded.run(task, connections) ? List.of() : tasks;
+                }
                 if (!task.isStale()) {
                     handle(task);
                 }

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
@@ -81,6 +82,15 @@ public final class BackgroundIndex implements AutoCloseable {
         Waits.thread("index-" + name, this::buildUntilSettled).start();
     }
 
+    /** Builds one index after the other, because concurrent builds on one table wait for each other. Blocks. */
+    public static void buildAll(List<BackgroundIndex> indexes) throws InterruptedException {
+        for (BackgroundIndex index : indexes) {
+            if (!index.stopping.isDone()) {
+                index.buildUntilSettled();
+            }
+        }
+    }
+
     /** Returns whether queries can use the index, regardless of who built it. Blocks on the database. */
     public boolean isReady() throws SQLException {
         return state() == State.READY;
@@ -109,7 +119,11 @@ public final class BackgroundIndex implements AutoCloseable {
             return stopping.isDone() || isReady();
         } catch (SQLException | RuntimeException e) {
             if (e instanceof SQLException refusal && INSUFFICIENT_PRIVILEGE.equals(refusal.getSQLState())) {
-                log.warn("This service may not create the index {}. Have the table's owner run: {}", name, create);
+                log.warn(
+                        "This service may not create the index {}, so the queries that need it are slower. Have the"
+                                + " table's owner run: {}",
+                        name,
+                        create);
                 return true;
             }
             if (!stopping.isDone()) {

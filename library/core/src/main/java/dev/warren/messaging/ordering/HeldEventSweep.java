@@ -61,7 +61,11 @@ public final class HeldEventSweep {
                 runOnce(machine.now());
                 problems.ended("sweep", "Held events are checked again");
             } catch (SQLException | RuntimeException e) {
-                problems.occurred("sweep", "Held events cannot be checked, which is retried: " + Failures.reason(e));
+                problems.occurred(
+                        "sweep",
+                        ("Held events cannot be checked, which is retried: %s. They are kept; if this persists, fix"
+                                        + " the cause")
+                                .formatted(Failures.reason(e)));
             }
         } while (!machine.happens(stopping, INTERVAL));
     }
@@ -119,7 +123,8 @@ public final class HeldEventSweep {
         }
         if (!missing.isEmpty()) {
             log.warn(
-                    "These ordered events did not arrive within {} days, so the events behind them continue: {}",
+                    "These ordered events did not arrive within {} days, so the events behind them continue: {}. Check"
+                            + " with their publisher whether this service's data needs a correction",
                     Turns.REMEMBERED.toDays(),
                     missing);
         }

@@ -6,6 +6,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.retention.AgedRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -91,6 +92,10 @@ public final class Predecessors {
         return ID.matcher(text).matches();
     }
 
+    static Optional<Predecessor> last(BasicProperties properties) {
+        return read(String.valueOf(Headers.text(properties, HEADER))).reduce((older, newer) -> newer);
+    }
+
     /** The last of one of these types; it has waited for all before it. */
     static Optional<Predecessor> last(BasicProperties properties, Set<String> types) {
         return read(String.valueOf(Headers.text(properties, HEADER)))
@@ -100,5 +105,13 @@ public final class Predecessors {
 
     private static Stream<Predecessor> read(String header) {
         return ONE.matcher(header).results().map(it -> new Predecessor(it.group(1), UUID.fromString(it.group(2))));
+    }
+
+    /** Returns the message id of the predecessor that a recipient waits for under an inbox id. */
+    public static UUID awaited(Recipient recipient, BasicProperties held, UUID inboxId) {
+        return ids(held).stream()
+                .filter(id -> recipient.inboxId(id).equals(inboxId))
+                .findFirst()
+                .orElse(inboxId);
     }
 }

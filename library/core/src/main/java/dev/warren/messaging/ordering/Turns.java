@@ -7,6 +7,7 @@ import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
@@ -68,6 +69,22 @@ public record Turns(Participant participant, @Nullable String handler) {
                 when exists (select from letters) then 'DONE'
                 else 'UNSEEN' end as standing
             from (values (?::uuid)) as event (named)""";
+
+    /** A predecessor of an ordered type has waited for all before it. The server plans a query with arrays anew each time. */
+    private static final String ONE_READY = """
+            select from /*warren.*/inbox, /*warren.*/ordered_types where message_id = ? and type = ?""";
+
+    private static final String MANY_READY = """
+            select id from unnest(?::uuid[], ?::uuid[], ?::text[]) as event (id, predecessor, type)
+            where (select true from /*warren.*/inbox where message_id = predecessor)
+              and type in (select type from /*warren.*/ordered_types)""";
+
+    /** Two statements, because the second must see what was committed while the first waited. */
+    private static final String LOCK_ONE = """
+            select pg_advisory_xact_lock(/*warren.*/'held_events'::regclass::oid::int, hashtext(?) & 1023)""";
+
+    private static final String ONE_AWAITED = "select from /*warren.*/held_events where waits_for = ? limit 1";
+    private static final String ANY_AWAITED = "select from /*warren.*/held_events where waits_for = any(?) limit 1";
 
     private static final String HOLD = """
             insert into /*warren.*/held_events values (?, ?, ?, ?, ?) on conflict (message_id) do update set waits_for = excluded.waits_for""";
@@ -156,6 +173,38 @@ public record Turns(Participant participant, @Nullable String handler) {
         return true;
     }
 
+    /**
+     * Returns those events whose turn has certainly come, in one round trip and without a lock. For the others, call
+     * {@link #hold}.
+     */
+    public Set<UUID> ready(Connection transaction, Map<UUID, BasicProperties> events) throws SQLException {
+        var ready = new HashSet<UUID>();
+        var following = new ArrayList<Map.Entry<UUID, Predecessor>>();
+        events.forEach((id, properties) -> Predecessors.last(properties)
+                .ifPresentOrElse(it -> following.add(Map.entry(id, it)), () -> ready.add(id)));
+        if (following.size() == 1) {
+            Predecessor last = following.getFirst().getValue();
+            ready.addAll(Sql.select(
+                    transaction,
+                    ONE_READY,
+                    row -> following.getFirst().getKey(),
+                    recipient().inboxId(last.id()),
+                    orderedType(last.type())));
+        } else if (!following.isEmpty()) {
+            ready.addAll(Sql.select(
+                    transaction,
+                    MANY_READY,
+                    row -> row.id("id"),
+                    Sql.array("uuid", following, Map.Entry::getKey),
+                    Sql.array(
+                            "uuid",
+                            following,
+                            it -> recipient().inboxId(it.getValue().id())),
+                    Sql.array("text", following, it -> orderedType(it.getValue().type()))));
+        }
+        return ready;
+    }
+
     static Optional<Predecessor> predecessor(BasicProperties properties, Map<String, Instant> since) {
         return Predecessors.last(properties, since.keySet()).filter(it -> since.containsKey(properties.getType()));
     }
@@ -239,8 +288,19 @@ public record Turns(Participant participant, @Nullable String handler) {
         Sql.select(transaction, LOCK, row -> true, Sql.array("text", ids, Object::toString));
     }
 
+    private static boolean lockAndFindAwaited(Connection transaction, Collection<?> ids) throws SQLException {
+        boolean isOne = ids.size() == 1;
+        Object value = isOne ? ids.iterator().next().toString() : Sql.array("text", ids, Object::toString);
+        Connection pipelined = new Pipeline(transaction).connection();
+        var unused = Sql.deferSelect(pipelined, isOne ? LOCK_ONE : LOCK, row -> true, value);
+        return !Sql.select(pipelined, isOne ? ONE_AWAITED : ANY_AWAITED, row -> true, value)
+                .isEmpty();
+    }
+
     List<Message> releaseBehind(Connection transaction, Collection<?> inboxIds) throws SQLException {
-        lock(transaction, inboxIds);
+        if (!lockAndFindAwaited(transaction, inboxIds)) {
+            return List.of();
+        }
         List<Released> released = Sql.selectBytes(
                 transaction,
                 RELEASE,

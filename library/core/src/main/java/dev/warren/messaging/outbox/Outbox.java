@@ -62,7 +62,8 @@ public class Outbox {
                     select id, is_repeat, size, sum(size) filter (where size > %1$s) over (order by claimed_at, id) as large
                     from (select id, claimed_at, claimed_at > said_at as is_repeat,
                                  least(octet_length(body), %2$s) + octet_length(properties) as size
-                          from /*warren.*/outbox where claimed_at < ? order by claimed_at limit ? for update skip locked) as waiting
+                          from /*warren.*/outbox where claimed_at >= ? and claimed_at < ?
+                          order by claimed_at limit ? for update skip locked) as waiting
                 ) as sized where size <= %1$s or large <= ?)
             update /*warren.*/outbox set claimed_at = ? where id = any (array(select id from chosen))
             returning id, exchange, routing_key, properties, said_at, octet_length(body) as size,
@@ -80,10 +81,13 @@ public class Outbox {
      * A postponed row is due although its claim is up to a minute ahead.
      */
     private static final String BACKLOG = """
-            select count(*) as messages, min(said_at) as oldest
-            from (select said_at from /*warren.*/outbox
-                  where claimed_at <= statement_timestamp() + interval '1 minute'
+            select count(*) as messages, min(said_at) as oldest, min(claimed_at) as first_claim
+            from (select said_at, claimed_at from /*warren.*/outbox
+                  where claimed_at >= ? and claimed_at <= statement_timestamp() + interval '1 minute'
                   and least(claimed_at, said_at) <= statement_timestamp() order by claimed_at limit ?) as waiting""";
+
+    /** The driver sends this as minus infinity. */
+    private static final Instant BEGINNING = Instant.parse("-9999-01-01T00:00:00Z");
 
     /** Headers by which {@link #claim} informs the relay. They are never stored or published. */
     static final String WAITED = "warren-outbox-waited";
@@ -191,7 +195,8 @@ public class Outbox {
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
-        return Sql.selectBytes(transaction, CLAIM, 0, row -> claimed(row, now), now.minus(age), limit, large, now);
+        return Sql.selectBytes(
+                transaction, CLAIM, 0, row -> claimed(row, now), lowestClaim(), now.minus(age), limit, large, now);
     }
 
     /** Sets the claim of each row to its delay from now, rounded up to seconds. */
@@ -241,10 +246,22 @@ public class Outbox {
         return Sql.select(
                         connection,
                         BACKLOG,
-                        row -> new Backlog((int) row.number("messages"), row.time("oldest")),
+                        row -> {
+                            measured(row.time("first_claim"));
+                            return new Backlog((int) row.number("messages"), row.time("oldest"));
+                        },
+                        lowestClaim(),
                         limit)
                 .getFirst();
     }
+
+    /** Rows with an earlier claim are neither counted nor claimed. */
+    protected Instant lowestClaim() {
+        return BEGINNING;
+    }
+
+    /** @param firstClaim the earliest claim in the backlog, or null if that is empty */
+    protected void measured(@Nullable Instant firstClaim) {}
 
     /**
      * What waits in the outbox.

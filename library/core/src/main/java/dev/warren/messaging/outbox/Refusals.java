@@ -181,7 +181,8 @@ final class Refusals implements Flight.Landing {
         limit.closesChannel = closesChannel;
         problems.occurred(
                 destination.toString(),
-                "The broker refuses messages for %s: %s. They stay in the outbox and are retried with growing delays"
+                ("The broker refuses messages for %s: %s. They stay in the outbox and are retried with growing delays."
+                                + " If this persists, fix the cause on the broker")
                         .formatted(Destination.of(message), reason));
         postpone(limit, message);
     }

@@ -232,8 +232,9 @@ public final class Registry implements AutoCloseable {
             // Counted: whoever sends many of them must not fill the log as well.
             if (refused.sum() == 0) {
                 log.warn(
-                        "Dropped an unreadable service registry message; further ones are only counted in "
-                                + "the metric warren.registry.beats: {}",
+                        "Dropped an unreadable service registry message; further ones are only counted in the metric"
+                                + " warren.registry.beats: {}. If the count keeps rising, check what publishes to the"
+                                + " registry exchange",
                         e.getMessage());
             }
             refused.increment();

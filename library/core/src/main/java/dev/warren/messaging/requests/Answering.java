@@ -186,7 +186,7 @@ public final class Answering implements AutoCloseable {
                 .setStatus(StatusCode.ERROR)
                 .setAttribute("error.type", e.getClass().getSimpleName());
         log.warn(
-                "The handler for {} failed on request {}; the caller receives FAILED",
+                "The handler for {} failed on request {}; the caller receives FAILED. If this repeats, fix the cause",
                 question.type(),
                 question.id(),
                 e);

@@ -44,7 +44,7 @@ public record RetentionSettings(
         @Setting(usual = "5000", meaning = "Maximum number of rows cleaned up in one transaction, 100 to 100,000")
         int batchSize) {
 
-    /** Seven days of journal, and one for clocks and for messages under way. */
+    /** The journal keeps at most seven days; one more is for clocks and for messages under way. */
     private static final Duration JOURNAL_AND_A_DAY = Duration.ofDays(8);
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -1,11 +1,14 @@
 package dev.warren.saga.store;
 
+import dev.warren.internal.limit.Guard;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +19,7 @@ import java.util.TreeSet;
 final class DueSagas {
 
     private static final Duration HOUSEKEEPING = Duration.ofSeconds(5);
+    private static final int PROBE_CANDIDATES = 100;
 
     /** One index range per saga and effect, because the expired deadlines of a removed saga stay in the index. */
     private static final String DUE = """
@@ -67,6 +71,10 @@ final class DueSagas {
         var room = new TreeMap<String, Integer>();
         effects.forEach(
                 it -> room.put(it, Math.max(least, services.calls().of(it).room())));
+        var probing = effects.stream()
+                .filter(it -> room.getOrDefault(it, 0) > 0 && isOpen(it))
+                .toList();
+        probing.forEach(it -> room.put(it, PROBE_CANDIDATES));
         var due = Sql.select(
                 connection,
                 DUE,
@@ -85,7 +93,25 @@ final class DueSagas {
                 services.calls().of(effect).backlogIsEmpty();
             }
         });
-        return due;
+        return probing.isEmpty() ? due : withOneProbeEach(due, probing);
+    }
+
+    private boolean isOpen(String effect) {
+        Guard guard = engine.services().calls().guard(effect);
+        return guard != null && guard.isOpen();
+    }
+
+    /** The oldest call may be one that always fails, and would keep the circuit breaker open. */
+    private static List<Command> withOneProbeEach(List<Command> due, List<String> effects) {
+        var chosen = new ArrayList<>(due);
+        for (String effect : effects) {
+            var candidates = new ArrayList<>(due);
+            candidates.removeIf(it -> !(it instanceof Command.SagaCommand command
+                    && command.input().equals(new StepsInput.FreePlace(effect))));
+            Collections.shuffle(candidates);
+            candidates.stream().skip(1).forEach(chosen::remove);
+        }
+        return chosen;
     }
 
     private static Command command(Row row, Map<String, Integer> room) throws SQLException {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * Checks that this release can continue every active instance in the database. It reads each of them once.
+ * Checks that this release can continue every active instance in the database.
  *
  * @param abandoned the names of sagas whose instances the release leaves behind on purpose
  */
@@ -33,6 +33,26 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             "select %s, %s from /*warren.*/warren_sagas where step is not null and saga <> all(?)"
                     .formatted(SagaRows.RELEASED, SagaRows.SMALL_JSON);
 
+    /** From each end of a step's waiting instances. A change of the definition or of the data's class shows in these. */
+    private static final int SAMPLED = 250;
+
+    /** Skips through the index from step to step, so that the number of instances does not matter. */
+    private static final String SAMPLE = """
+            with recursive groups (of_saga, of_status, of_step) as (
+                (select saga, status, step from /*warren.*/warren_sagas where step is not null order by saga, status, step limit 1)
+                union all
+                select next.* from groups, lateral (
+                    select saga, status, step from /*warren.*/warren_sagas
+                    where step is not null and (saga, status, step) > (of_saga, of_status, of_step)
+                    order by saga, status, step limit 1) as next)
+            select instance.* from groups, lateral ((%3$s order by since, key limit %4$s) union (%3$s order by since desc, key desc limit %4$s)) as sampled,
+                lateral (select %1$s, %2$s from /*warren.*/warren_sagas where key = sampled.key and saga = of_saga offset 0) as instance
+            where of_saga <> all(?)""".formatted(
+                    SagaRows.RELEASED,
+                    SagaRows.SMALL_JSON,
+                    "select key from /*warren.*/warren_sagas where saga = of_saga and status = of_status and step = of_step",
+                    SAMPLED);
+
     private static final String WAKE = """
             update /*warren.*/warren_sagas set deadline = least(deadline, ?)
             where step is not null and saga = ? and status = ? and step = ?""";
@@ -42,21 +62,35 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
 
     private record Group(String saga, String status, String step) {}
 
-    /** Returns the problems, each with its number of instances. It changes nothing, and needs no tables. */
+    /** @param isComplete whether every active instance was read */
+    public record Result(List<String> problems, boolean isComplete) {}
+
+    /** Reads each instance, and returns the problems with their numbers of instances. It changes nothing, and needs no tables. */
     public List<String> problems(Connection transaction) throws SQLException {
-        return problems(transaction, new HashMap<>(), false);
+        return check(transaction, ACTIVE, new HashMap<>(), false).problems();
     }
 
     /** Like {@link #problems}. If there are none, it updates the instances whose step was renamed or removed. */
     public List<String> beforeStart(Connection transaction, Instant now) throws SQLException {
+        return checkAndMove(transaction, ACTIVE, now).problems();
+    }
+
+    /** Like {@link #beforeStart}, but reads only the oldest and the newest instances of each step unless these have a problem. */
+    public Result sample(Connection transaction, Instant now) throws SQLException {
+        Result result = checkAndMove(transaction, SAMPLE, now);
+        // The refusal states how many instances are affected.
+        return result.isComplete() || result.problems().isEmpty() ? result : checkAndMove(transaction, ACTIVE, now);
+    }
+
+    private Result checkAndMove(Connection transaction, String select, Instant now) throws SQLException {
         var steps = new HashMap<Group, Set<String>>();
-        var problems = problems(transaction, steps, true);
-        if (problems.isEmpty()) {
+        Result result = check(transaction, select, steps, true);
+        if (result.problems().isEmpty()) {
             for (var group : steps.entrySet()) {
                 move(transaction, group.getKey(), group.getValue(), now);
             }
         }
-        return problems;
+        return result;
     }
 
     /** Waking an instance discards the time that outages have added to its deadline, so a renamed step is not woken. */
@@ -78,10 +112,10 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
      * @param steps collects the steps that this release derives from the states in each group; empty text for none
      * @param isStarting whether instances are left out that a running newer release continues
      */
-    private List<String> problems(Connection transaction, Map<Group, Set<String>> steps, boolean isStarting)
+    private Result check(Connection transaction, String select, Map<Group, Set<String>> steps, boolean isStarting)
             throws SQLException {
         if (!exists(transaction, "warren_sagas")) {
-            return List.of();
+            return new Result(List.of(), true);
         }
         var definitions = new KnownDefinitions(programs.definitions());
         if (exists(transaction, "warren_saga_definitions")) {
@@ -89,13 +123,15 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
         var counts = new TreeMap<Map.Entry<String, String>, Long>(
                 Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
-        try (var statement = transaction.prepareStatement(ACTIVE)) {
+        var read = new HashMap<Group, Integer>();
+        try (var statement = transaction.prepareStatement(select)) {
             statement.setArray(1, transaction.createArrayOf("text", abandoned.toArray()));
             statement.setFetchSize(ROWS_AT_ONCE);
             try (var rows = statement.executeQuery()) {
                 while (rows.next()) {
                     var row = new Row(rows);
                     String saga = row.text("saga");
+                    read.merge(new Group(saga, row.text("status"), row.text("step")), 1, Integer::sum);
                     SagaRows.whole(
                                     transaction,
                                     SagaRows.RELEASED,
@@ -106,7 +142,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                 }
             }
         }
-        return counts.entrySet().stream()
+        List<String> problems = counts.entrySet().stream()
                 .limit(MOST_PROBLEMS)
                 .map(it -> "Saga %s has %s which %s"
                         .formatted(
@@ -116,6 +152,8 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                                         : it.getValue() + " active instances, each of",
                                 it.getKey().getValue()))
                 .toList();
+        return new Result(
+                problems, select.equals(ACTIVE) || read.values().stream().allMatch(it -> it < 2 * SAMPLED));
     }
 
     private Optional<String> problem(

@@ -64,7 +64,8 @@ final class SagaMeters {
             ended(saga.key().saga(), saga.status()).increment();
         } else if (saga.status() == SagaStatus.PARKED) {
             log.error(
-                    "An instance of saga {} is parked in step {} and needs an operator: {}",
+                    "An instance of saga {} is parked in step {} and needs an operator. Fix the cause, then retry the"
+                            + " step: {}",
                     saga.key().saga(),
                     saga.step(),
                     saga.state() instanceof SagaState<?> state

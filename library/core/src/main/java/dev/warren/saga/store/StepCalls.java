@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import dev.warren.internal.limit.Guard;
 import dev.warren.internal.saga.Calls;
 import dev.warren.internal.saga.InstanceStamp;
 import dev.warren.internal.saga.SagaServices;
@@ -8,6 +9,7 @@ import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -34,7 +36,12 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                 reschedule.accept(null);
                 return;
             }
-            Instant timeout = now.plus(program(effect).timeout(call));
+            Guard guard = services.calls().guard(call.effect());
+            Instant timeout = now.plus(program(effect).timeout(call))
+                    .plus(
+                            guard != null && guard.hasCircuitBreaker()
+                                    ? longestUndecided(effect, call).plus(Calls.MARGIN)
+                                    : Duration.ZERO);
             if (timeout.plus(Calls.MARGIN.dividedBy(4)).isAfter(call.timeout())) {
                 reschedule.accept(timeout.plus(Calls.MARGIN).truncatedTo(ChronoUnit.MILLIS));
             }
@@ -46,12 +53,23 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
 
     /** Returns the input for the end of the call. */
     Object perform(SagaEngine.SagaEffect effect, SagaCall call) {
+        Guard guard = services.calls().guard(call.effect());
+        if (guard == null) {
+            return perform(effect, call, null);
+        }
+        try (Guard.Permit permit = guard.tryAcquire()) {
+            return permit == null ? new StepsInput.Rescheduled(call, null) : perform(effect, call, permit);
+        }
+    }
+
+    private Object perform(SagaEngine.SagaEffect effect, SagaCall call, Guard.@Nullable Permit permit) {
         var program = program(effect);
         InstanceStamp stamp = effect.details().stamp();
         int request =
                 effect.state() instanceof SagaState<?> it ? it.step(call.step()).request() : call.round();
         UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, request, effect.formerNames());
         var after = new AtomicReference<String>();
+        var thrown = new AtomicReference<Throwable>();
         SagaInput outcome = program.perform(call, idempotencyKey, handler -> {
             var message =
                     new MessageMetadata(idempotencyKey, call.effect(), null, call.attempt(), null, stamp.headers());
@@ -63,16 +81,40 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                                 stamp.headers().isEmpty()
                                         ? handler
                                         : () -> services.interceptors().around(message, handler));
+            } catch (Throwable e) {
+                thrown.set(e);
+                throw e;
             } finally {
                 if (effect.state() instanceof SagaState<?> state && state.data() != null) {
                     after.set(program.data().toJson(state.data()));
                 }
             }
         });
+        Object input = permit == null
+                        || isAttempt(permit, idempotencyKey, outcome, thrown.get(), longestUndecided(effect, call))
+                ? outcome
+                : new StepsInput.Postponed(call, outcome);
         String before = effect.details().data();
         return before == null || after.get() == null || before.equals(after.get())
-                ? outcome
-                : new StepsInput.ChangingCall(call, outcome, before, after.get());
+                ? input
+                : new StepsInput.ChangingCall(call, input, before, after.get());
+    }
+
+    /** Reports the outcome to the circuit breaker, and blocks until that has decided about a failure. */
+    private static boolean isAttempt(
+            Guard.Permit permit, UUID call, SagaInput outcome, @Nullable Throwable thrown, Duration longestWait) {
+        if (thrown == null) {
+            permit.succeeded(call);
+            return true;
+        }
+        boolean isRetryable = (outcome instanceof SagaInput.CallFailed action && !action.refused())
+                || (outcome instanceof SagaInput.CompensationFailed compensation && !compensation.refused());
+        return !isRetryable || permit.failed(call, thrown, longestWait).join();
+    }
+
+    /** The calls that began just after this one must have time to fail as well. */
+    private Duration longestUndecided(SagaEngine.SagaEffect effect, SagaCall call) {
+        return program(effect).timeout(call).plusSeconds(10);
     }
 
     private StepsProgram<?> program(SagaEngine.SagaEffect effect) {

@@ -81,6 +81,10 @@ final class StepsDecision<T> implements Execution<T> {
             }
             case StepsInput.Reply it -> reply(it.received(), it.cause(), now);
             case StepsInput.ChangingCall it -> changingCall(it, now);
+            case StepsInput.Postponed it -> {
+                var decision = decider.postpone(state, it.call(), now, this);
+                yield decision instanceof Decision.Ignored ? decide(it.failure(), now) : decision;
+            }
             case StepsInput.FreePlace it -> decider.decide(state, new SagaInput.Resume(key), now, this);
             case StepsInput.Rescheduled it -> decider.reschedule(state, it.call(), it.timeout(), now, this);
         };

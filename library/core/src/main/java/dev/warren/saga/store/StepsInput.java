@@ -16,7 +16,10 @@ sealed interface StepsInput {
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}
 
     /** The end of a call that has changed the data in place, with the data's JSON before and after it. */
-    record ChangingCall(SagaCall call, SagaInput outcome, String before, String after) implements StepsInput {}
+    record ChangingCall(SagaCall call, Object outcome, String before, String after) implements StepsInput {}
+
+    /** A call has failed while its circuit breaker was opening or open. */
+    record Postponed(SagaCall call, SagaInput failure) implements StepsInput {}
 
     record FreePlace(String effect) implements StepsInput {}
 

@@ -239,7 +239,13 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            log.warn("Effect {} of saga {} failed at attempt {}", call.effect(), model.name(), call.attempt(), e);
+            log.warn(
+                    "Effect {} of saga {} failed at attempt {}. It is retried if its retry settings allow; otherwise"
+                            + " its step or compensation fails. If this repeats, fix the cause",
+                    call.effect(),
+                    model.name(),
+                    call.attempt(),
+                    e);
             return Failures.causes(e).stream().anyMatch(retries(call)::excludes)
                     ? call.abandoned(shorten(e.toString()))
                     : call.failed(shorten(e.toString()), false);
@@ -286,7 +292,8 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
                 : switch (special) {
                     case StepsInput.Start it -> describeInput(it.start());
                     case StepsInput.Reply it -> describeInput(it.received());
-                    case StepsInput.ChangingCall it -> describeInput(it.outcome());
+                    case StepsInput.ChangingCall it -> describe(it.outcome());
+                    case StepsInput.Postponed it -> it.call().step() + ": call waits for the circuit breaker";
                     case StepsInput.FreePlace it -> it.effect() + ": a place is free";
                     case StepsInput.Rescheduled it ->
                         it.call().step() + (it.timeout() == null ? ": call waits for a place" : ": call started late");

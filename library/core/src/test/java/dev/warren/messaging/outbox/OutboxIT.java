@@ -3,6 +3,7 @@ package dev.warren.messaging.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.publish.SweptOutbox;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.events.Message;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,28 @@ class OutboxIT {
             assertThat(outbox.claim(service, now.plusSeconds(47), AGE, 10, 0))
                     .map(Outbox::waited)
                     .containsExactly(Optional.of(Duration.ofSeconds(67)));
+        }
+    }
+
+    @Test
+    void after_a_slow_scan_the_sweep_skips_old_claims_until_the_next_full_scan() throws Exception {
+        Instant start = Instant.now();
+        var time = new AtomicReference<>(start);
+        // Every scan appears to take 50 ms.
+        var outbox = new SweptOutbox(() -> time.updateAndGet(it -> it.plusMillis(50)), AGE);
+        try (var tables = new RuntimeTables();
+                var service = tables.database.getConnection()) {
+            outbox.insert(service, List.of(message(1)), start.minusSeconds(60));
+            assertThat(outbox.backlog(service, 10).messages()).isOne();
+
+            // The transaction of this row has committed ten minutes after the insert.
+            outbox.insert(service, List.of(message(2)), start.minusSeconds(600));
+            assertThat(outbox.backlog(service, 10).messages()).isOne();
+            assertThat(sizes(outbox.claim(service, start, AGE, 10, 0))).containsExactly(1);
+
+            time.set(start.plusSeconds(31));
+            assertThat(outbox.backlog(service, 10).messages()).isEqualTo(2);
+            assertThat(sizes(outbox.claim(service, start, AGE, 10, 0))).containsExactly(2);
         }
     }
 

@@ -67,6 +67,7 @@ class SagasAtScaleIT {
     void the_waiting_list_and_the_release_check_are_timed() throws Exception {
         try (Warren warren = service().start()) {
             storeSamples(warren);
+            time("start and stop with three instances", 7, this::restart);
             for (int oneIn : List.of(1, 100)) {
                 execute("truncate warren_sagas");
                 Sql.transact(database, it -> Sql.update(it, COPY, STORED, oneIn));
@@ -74,11 +75,18 @@ class SagasAtScaleIT {
                 time("waiting list and first page, before vacuum", 7, () -> firstPage(warren.sagas()));
                 execute("vacuum analyze warren_sagas");
                 time("waiting list and first page", 7, () -> firstPage(warren.sagas()));
+                time("start and stop", 7, this::restart);
                 time(
                         "release check",
                         1,
                         () -> assertThat(service().checkSagas()).hasSize(0));
             }
+        }
+    }
+
+    private Warren restart() throws InterruptedException {
+        try (Warren warren = service().start()) {
+            return warren;
         }
     }
 

@@ -86,6 +86,8 @@ class ListenerOptionsIT {
                 concurrency = 2,
                 transactional = false,
                 timeout = "5m",
+                rateLimit = "${club.rate}",
+                circuitBreaker = true,
                 noRetryFor = IOException.class)
         void mail(Joined joined, MessageMetadata message) throws Exception {
             together.await();
@@ -102,6 +104,7 @@ class ListenerOptionsIT {
                 .properties(
                         "spring.application.name=club",
                         "club.delay=5ms",
+                        "club.rate=20/1s",
                         "spring.datasource.url=" + database.jdbcUrl(),
                         "spring.datasource.username=" + database.owner(),
                         "spring.datasource.password=" + database.password(),
@@ -109,6 +112,9 @@ class ListenerOptionsIT {
                 .run()) {
             var warren = application.getBean(WarrenTemplate.class);
             warren.warren().awaitBroker(Await.LIMIT);
+            assertThat(warren.warren().health())
+                    .containsEntry("rateLimits", Map.of("handler mail", "20 per 1s in each instance"))
+                    .containsEntry("circuitBreakers", Map.of("handler mail", "closed"));
 
             application.getBean(TransactionOperations.class).executeWithoutResult(status -> {
                 warren.publish(new Joined("1"), Map.of("tenant", "north"));

@@ -7,8 +7,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -27,8 +27,16 @@ final class Together<T, R> {
     private record Wish<T, R>(T what, CompletableFuture<R> result) {}
 
     private final BlockingQueue<Wish<T, R>> waiting = new LinkedBlockingQueue<>();
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("together").factory());
+
+    /** A virtual thread would wake a poller and a carrier for every reply of the database. */
+    private final ExecutorService worker = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("together").daemon().factory());
+
     private final Function<List<T>, List<R>> work;
 
     /** @param work a result for each, in the same order; what it throws is the outcome for all of them */

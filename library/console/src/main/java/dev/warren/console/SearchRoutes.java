@@ -1,0 +1,35 @@
+package dev.warren.console;
+
+import dev.warren.console.Call.Route;
+import dev.warren.internal.search.Search;
+import dev.warren.internal.search.WaitingMessage;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The search by subject, saga key, message id or correlation id. */
+final class SearchRoutes {
+
+    static final List<Route> ALL = List.of(new Route("GET search", SearchRoutes::search, "q"));
+
+    private record Found(
+            List<DeadLetterRoutes.Listed> deadLetters,
+            List<WaitingMessage> waiting,
+            List<Search.Instance> sagas,
+            List<String> warnings) {}
+
+    private SearchRoutes() {}
+
+    private static Found search(Call call) throws SQLException {
+        Search.Result result = call.operations().search().find(call.parameters().text("q"));
+        var warnings = new ArrayList<String>();
+        if (!result.isComplete()) {
+            warnings.add(Page.INDEXING);
+        }
+        if (result.more()) {
+            warnings.add("There are more matches. At most %s of each kind are shown.".formatted(Search.MOST_FOUND));
+        }
+        var letters = call.operations().deadLetterGroups().find(result.deadLetters());
+        return new Found(DeadLetterRoutes.withSubjects(call, letters), result.waiting(), result.sagas(), warnings);
+    }
+}

@@ -1,0 +1,27 @@
+// The buttons that repair all instances that are parked in one step.
+import {askAbout, reasonField} from "./dialog.js";
+import {h} from "./dom.js";
+import {number, plural} from "./format.js";
+import {button, notice} from "./parts.js";
+
+const ACTIONS = {
+  cancel: {label: "Cancel all", verb: "Cancel", kind: "danger", text: "The steps that may have taken effect are compensated."},
+  "mark-compensated": {label: "Mark all compensated", verb: "Mark as compensated", text: "Do this only if the step was undone by other means."},
+  skip: {label: "Skip all", verb: "Skip the step of", text: "Do this only if the step was done by other means, or is not needed."},
+  retry: {label: "Retry all", verb: "Retry", kind: "primary", text: "The step, its compensation or the function that threw runs again now."},
+};
+
+export const parkedActions = (source, saga, step) => Object.entries(ACTIONS).map(([action, {label, verb, kind, text}]) =>
+  button(label, () => askAbout(source.selection(saga, step), ({count, token}) => ({
+    title: `${verb} ${plural(count, "instance")}?`,
+    text,
+    fields: action !== "retry" && reasonField(),
+    confirm: label,
+    dismiss: "Back",
+    danger: kind === "danger",
+    perform: async ({reason}) => result(await source.repairGroup(action, {saga, step, reason, selection: token})),
+  })), kind));
+
+const result = ({matching, repaired, refused}) => notice(repaired === matching ? "good" : "warn",
+  h("strong", null, `Applied to ${number(repaired)} of ${plural(matching, "instance")}`),
+  h("ul", null, Object.entries(refused).map(([reason, count]) => h("li", null, `${number(count)} refused: ${reason}`))));

@@ -1,0 +1,88 @@
+package dev.warren;
+
+import dev.warren.internal.listener.Listener;
+import dev.warren.internal.listener.ListenerAttributes;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the listener methods that a framework has found into handlers. */
+record ListenerHandlers(WarrenBuilder builder, Description service) {
+
+    private static final Logger log = LoggerFactory.getLogger(Listener.class);
+
+    void addAll(List<Listener> listeners) {
+        for (var listener : listeners) {
+            for (Class<?> event : listener.signature().events()) {
+                long unnamed = listeners.stream()
+                        .filter(it -> it.signature().events().contains(event)
+                                && it.options().name().isEmpty())
+                        .count();
+                try {
+                    add(listener, event, unnamed);
+                } catch (IllegalArgumentException e) {
+                    throw Listener.invalid(listener.name(), e);
+                }
+            }
+        }
+    }
+
+    private <E> void add(Listener listener, Class<E> event, long unnamed) {
+        service.listeners.put(event, listener.name());
+        listener.signature().genericEvent().ifPresent(this::readAs);
+        Consumer<HandlerBuilder<E>> configure = handler -> configure(listener, handler);
+        if (!listener.options().name().isEmpty()) {
+            builder.handler(listener.options().name(), event, configure);
+        } else if (unnamed == 1) {
+            builder.handler(event, configure);
+        } else {
+            log.warn(
+                    "{} is one of {} unnamed listeners for the same event, so Warren named it {}. Set "
+                            + "@WarrenListener(name = …) on all of them except the one that was deployed first; "
+                            + "otherwise a rolling release may call that listener twice for an event",
+                    listener.name(),
+                    unnamed,
+                    derivedName(listener, event));
+            builder.handler(derivedName(listener, event), event, configure);
+        }
+    }
+
+    private void readAs(ParameterizedType event) {
+        Type other = service.genericTypes.putIfAbsent((Class<?>) event.getRawType(), event);
+        if (other != null && !other.getTypeName().equals(event.getTypeName())) {
+            throw new IllegalArgumentException("one event cannot be read as both %s and %s. Use a class for each"
+                    .formatted(other.getTypeName(), event.getTypeName()));
+        }
+    }
+
+    private static String derivedName(Listener listener, Class<?> type) {
+        Event event = type.getAnnotation(Event.class);
+        return (listener.name() + "." + (event == null ? type.getSimpleName() : event.value()))
+                .replaceAll("[^A-Za-z0-9._-]", "_");
+    }
+
+    private static void configure(Listener listener, HandlerBuilder<?> handler) {
+        ListenerAttributes options = listener.options();
+        if (options.transactional()) {
+            handler.transactional((event, current) ->
+                    listener.transaction().run(current.connection(), () -> listener.call(event, current::message)));
+            listener.transaction().transactions().ifPresent(handler::transactions);
+        } else {
+            handler.nonTransactional((event, message) -> listener.call(event, () -> message));
+        }
+        if (options.concurrency() != 0) {
+            handler.concurrency(options.concurrency());
+        }
+        if (options.batchSize() != 1) {
+            handler.batch(
+                    options.batchSize(),
+                    options.batchTime().orElseThrow(() -> new IllegalArgumentException("batchSize needs a batchTime")));
+        }
+        options.timeout().ifPresent(handler::timeout);
+        options.ownRetries().ifPresent(handler::retries);
+        handler.limits = options.limits();
+    }
+}

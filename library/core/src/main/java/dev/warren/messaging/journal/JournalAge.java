@@ -1,0 +1,80 @@
+package dev.warren.messaging.journal;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Waits;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures how far back the journal reaches, which under load its size limit decides. Thread-safe. */
+@API(status = INTERNAL)
+public final class JournalAge implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(JournalAge.class);
+    private static final Duration FIRST_AFTER = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofMinutes(5);
+    private static final Duration DELIVERY = Duration.ofSeconds(5);
+
+    private final Link link;
+    private final Clock clock;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+    private volatile @Nullable Instant oldest;
+
+    public JournalAge(Link link, Clock clock, MeterRegistry meters) {
+        this.link = link;
+        this.clock = clock;
+        Gauge.builder("warren.journal.oldest.age", this, JournalAge::seconds)
+                .description("Age of the oldest event in the journal; NaN if that is empty or cannot be read")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
+    private double seconds() {
+        Instant time = oldest;
+        return time == null
+                ? Double.NaN
+                : (double) Duration.between(time, clock.instant()).toSeconds();
+    }
+
+    public void start() {
+        Waits.thread("journal-age", this::run).start();
+    }
+
+    private void run() throws InterruptedException {
+        for (Duration pause = FIRST_AFTER; !Waits.happens(closing, pause); pause = INTERVAL) {
+            Connection connection = link.await();
+            if (connection == null) {
+                return;
+            }
+            try (var journal = new Cursor(connection, "first", 1)) {
+                oldest = Optional.ofNullable(journal.next(DELIVERY))
+                        .map(it -> it.properties().getTimestamp())
+                        .map(Date::toInstant)
+                        .orElse(null);
+            } catch (IOException | ShutdownSignalException e) {
+                oldest = null;
+                log.debug("The journal's oldest event cannot be read: {}", BrokerTrouble.inWords(e));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        closing.complete(null);
+    }
+}

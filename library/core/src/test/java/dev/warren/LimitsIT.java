@@ -1,0 +1,220 @@
+package dev.warren;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Workshop.Job;
+import dev.warren.local.Await;
+import dev.warren.messaging.Retries;
+import dev.warren.saga.Effect;
+import dev.warren.saga.SagaDefinition;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Rate limits and circuit breakers of handlers and effects. {@code -Dwarren.long=true} makes the outage last five minutes. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class LimitsIT {
+
+    record Sale(String name) {}
+
+    private static final Duration OUTAGE = Boolean.getBoolean("warren.long") ? ofMinutes(5) : ofSeconds(8);
+    private static final Effect<Sale> CHARGE = Effect.named("charge");
+    private static final Effect<Sale> REFUND = Effect.named("refund");
+    private static final SagaDefinition<Sale> SALE = SagaDefinition.of("sale", Sale.class, Sale::name)
+            .step(
+                    "pay",
+                    s -> s.call(CHARGE, it -> it)
+                            .timeout(ofSeconds(30))
+                            .retries(Retries.NONE)
+                            .compensate(REFUND, it -> it));
+
+    @AutoClose
+    private final Workshop shop = new Workshop();
+
+    private final AtomicBoolean isDown = new AtomicBoolean();
+    private final List<String> called = new CopyOnWriteArrayList<>();
+    private final Set<String> accepted = ConcurrentHashMap.newKeySet();
+    private final Set<String> refunded = ConcurrentHashMap.newKeySet();
+
+    LimitsIT() throws SQLException {}
+
+    @Test
+    void an_outage_under_load_creates_no_dead_letter_even_without_retries() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .set("messaging.health.stall-threshold", ofSeconds(5))
+                .handler(
+                        "mail",
+                        Job.class,
+                        h -> h.circuitBreaker()
+                                .concurrency(4)
+                                .retries(Retries.NONE)
+                                .nonTransactional((job, message) -> call(job.name())))
+                .saga(SALE)
+                .effect(CHARGE.handledBy((sale, key) -> call(sale.name())).circuitBreaker())
+                .effect(REFUND, (sale, key) -> refunded.add(sale.name())));
+        isDown.set(true);
+        var sent = new AtomicInteger();
+        Instant end = Instant.now().plus(OUTAGE);
+        await().atMost(OUTAGE.plus(Await.LIMIT)).pollInterval(ofMillis(100)).until(() -> {
+            shop.publish(new Job("job " + sent.incrementAndGet()));
+            startSales(warren, "sale " + sent.get());
+            return Instant.now().isAfter(end)
+                    && sent.get() > 60
+                    && isOpen(warren, "handler mail")
+                    && isOpen(warren, "effect charge");
+        });
+        assertThat(called.size()).as("calls during the outage").isLessThan(sent.get());
+        assertThat(shop.meters
+                        .get("warren.dependency.available")
+                        .tag("dependency", "handler mail")
+                        .gauge()
+                        .value())
+                .isZero();
+
+        isDown.set(false);
+
+        await().atMost(OUTAGE.plus(Await.LIMIT)).until(() -> accepted.size() == 2 * sent.get());
+        await().until(() -> shop.texts("select distinct status from warren_sagas"), List.of("COMPLETED")::equals);
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(shop.texts("select reason from dead_letters")).isEmpty();
+        assertThat(shop.meters
+                        .get("warren.handler.failures")
+                        .tag("handler", "mail")
+                        .counter()
+                        .count())
+                .isZero();
+        assertThat(refunded).isEmpty();
+        assertThat(isOpen(warren, "handler mail") || isOpen(warren, "effect charge"))
+                .isFalse();
+    }
+
+    @Test
+    void bad_messages_end_as_dead_letters_although_there_are_enough_to_open_the_breaker() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .handler(
+                        Job.class,
+                        h -> h.circuitBreaker()
+                                .retries(Retries.NONE)
+                                .transactional((job, transaction) -> call(job.name()))));
+        shop.publish(new Job("bad a"), new Job("bad b"), new Job("bad c"));
+        shop.awaitDeadLetters(3);
+        assertThat(called).as("a quiet service does not call them again").hasSize(3);
+        shop.publish(new Job("good"));
+        await().until(() -> accepted.contains("good"));
+
+        shop.publish(IntStream.range(0, 10).mapToObj(i -> new Job("bad " + i)).toArray());
+        await().until(() -> isOpen(warren, "handler workshop.job.v1"));
+        shop.publish(new Job("also good"));
+
+        shop.awaitDeadLetters(13);
+        assertThat(accepted).contains("also good");
+    }
+
+    @Test
+    void a_saga_that_is_cancelled_behind_an_open_breaker_compensates_only_a_call_that_was_made() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .saga(SALE)
+                .effect(CHARGE.handledBy((sale, key) -> call(sale.name())).circuitBreaker())
+                .effect(REFUND, (sale, key) -> refunded.add(sale.name())));
+        isDown.set(true);
+        startSales(warren, IntStream.range(0, 10).mapToObj(i -> "early " + i).toArray(String[]::new));
+        await().until(() -> isOpen(warren, "effect charge"));
+        startSales(warren, IntStream.range(0, 10).mapToObj(i -> "late " + i).toArray(String[]::new));
+
+        for (String key : shop.texts("select key from warren_sagas")) {
+            warren.sagas().cancel("sale", key, "too slow", "operator");
+        }
+
+        await().until(() -> shop.texts("select distinct status from warren_sagas"), List.of("COMPENSATED")::equals);
+        assertThat(refunded).isEqualTo(Set.copyOf(called)).hasSizeLessThan(20);
+    }
+
+    @Test
+    void a_rate_limit_spreads_the_calls_and_loses_none() throws Exception {
+        var times = new ConcurrentHashMap<String, Long>();
+        Warren warren = shop.start(shop.service()
+                .handler(
+                        "mail",
+                        Job.class,
+                        h -> h.rateLimit(5, ofMillis(500))
+                                .concurrency(8)
+                                .retries(Retries.NONE)
+                                .transactional((job, transaction) -> times.put(job.name(), System.nanoTime())))
+                .saga(SALE)
+                .effect(CHARGE.handledBy((sale, key) -> times.put(sale.name(), System.nanoTime()))
+                        .rateLimit(5, ofMillis(500)))
+                .effect(REFUND, (sale, key) -> refunded.add(sale.name())));
+        long began = System.nanoTime();
+
+        shop.publish(Workshop.jobs(40));
+        startSales(warren, IntStream.range(0, 40).mapToObj(i -> "sale " + i).toArray(String[]::new));
+
+        await().until(() -> times.size() == 80);
+        for (String kind : List.of("job", "sale")) {
+            // Forty calls need eight periods, of which the first and the last may be partial.
+            assertThat(times.entrySet().stream()
+                                    .filter(it -> it.getKey().startsWith(kind))
+                                    .mapToLong(Map.Entry::getValue)
+                                    .max()
+                                    .orElseThrow()
+                            - began)
+                    .isGreaterThan(ofSeconds(3).toNanos());
+        }
+        assertThat(refunded).isEmpty();
+    }
+
+    @Test
+    void limits_that_cannot_be_kept_are_refused() {
+        assertThatThrownBy(() -> shop.service().handler(Job.class, h -> h.rateLimit(1000, ofHours(1))))
+                .hasMessageContaining("The period of a rate limit");
+        assertThatThrownBy(() -> shop.service()
+                        .handler(
+                                Job.class,
+                                h -> h.circuitBreaker().batch(10, ofSeconds(1)).transactional((job, transaction) -> {}))
+                        .start())
+                .hasMessageContaining("cannot use batches with a rate limit or a circuit breaker");
+    }
+
+    private void call(String name) throws IOException {
+        called.add(name);
+        if (isDown.get() || name.startsWith("bad")) {
+            throw new IOException("HTTP 500");
+        }
+        accepted.add(name);
+    }
+
+    private static void startSales(Warren warren, String... names) throws SQLException {
+        warren.transact(transaction -> {
+            for (String name : names) {
+                warren.startSaga(transaction, SALE, new Sale(name));
+            }
+            return names;
+        });
+    }
+
+    private static boolean isOpen(Warren warren, String breaker) {
+        return warren.health().get("circuitBreakers") instanceof Map<?, ?> all
+                && String.valueOf(all.get(breaker)).startsWith("open");
+    }
+}
