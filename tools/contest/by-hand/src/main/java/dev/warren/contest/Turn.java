@@ -13,6 +13,7 @@ final class Turn {
     final int poolSize;
     final int concurrency;
     final int batchSize;
+    final boolean ordered;
     final CountDownLatch firstTenth;
     final CountDownLatch all;
     private final int waitMillis;
@@ -27,6 +28,7 @@ final class Turn {
         batchSize = Integer.parseInt(words[4]);
         waitMillis = Integer.parseInt(words[5]);
         int messages = Integer.parseInt(words[6]);
+        ordered = Boolean.parseBoolean(words[7]);
         firstTenth = new CountDownLatch(messages / 10);
         all = new CountDownLatch(messages);
     }

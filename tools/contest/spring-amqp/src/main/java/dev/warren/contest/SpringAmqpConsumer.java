@@ -1,5 +1,11 @@
 package dev.warren.contest;
 
+import java.util.HashSet;
+import java.util.List;
+
+import org.springframework.messaging.Message;
+import org.springframework.stereotype.Component;
+import org.springframework.context.annotation.Profile;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.amqp.core.BindingBuilder;
@@ -38,7 +44,10 @@ class SpringAmqpConsumer {
         ConsumerTurns.run((turn, database) -> new SpringApplicationBuilder(Application.class)
                 .properties(Map.of(
                         "spring.rabbitmq.addresses", turn.brokerUri,
-                        "spring.rabbitmq.listener.simple.concurrency", turn.concurrency))
+                        "spring.rabbitmq.listener.simple.concurrency", turn.ordered ? 1 : turn.concurrency,
+ "spring.rabbitmq.listener.simple.consumer-batch-enabled", batches(turn),
+ "spring.rabbitmq.listener.simple.batch-size", batches(turn) ? turn.batchSize : 1))
+ .profiles(batches(turn) ? "batches" : "single")
                 .initializers(context -> {
                     context.getBeanFactory().registerSingleton("dataSource", database);
                     context.getBeanFactory().registerSingleton("turn", turn);
@@ -46,16 +55,60 @@ class SpringAmqpConsumer {
                 .run());
     }
 
-    @RabbitListener(queues = QUEUE)
-    @Transactional
-    public void on(OrderPlaced event, @Header(AmqpHeaders.MESSAGE_ID) String messageId) {
-        String claim = "insert into inbox (message_id) values (?) on conflict do nothing";
-        if (database.update(claim, UUID.fromString(messageId)) == 1) {
-            turn.simulateCall();
-            if (turn.inserts()) {
-                database.update(Turn.INSERT, event.order());
+    private static boolean batches(Turn turn) {
+        return turn.batchSize > 1 && !turn.ordered;
+    }
+
+    void handle(OrderPlaced event) {
+        turn.simulateCall();
+        if (turn.inserts()) {
+            database.update(Turn.INSERT, event.order());
+        }
+        turn.handled();
+    }
+
+    @Component
+    @Profile("single")
+    static class Single {
+
+        private final SpringAmqpConsumer consumer;
+
+        Single(SpringAmqpConsumer consumer) {
+            this.consumer = consumer;
+        }
+
+        @RabbitListener(queues = QUEUE)
+        @Transactional
+        public void on(OrderPlaced event, @Header(AmqpHeaders.MESSAGE_ID) String messageId) {
+            String claim = "insert into inbox (message_id) values (?) on conflict do nothing";
+            if (consumer.database.update(claim, UUID.fromString(messageId)) == 1) {
+                consumer.handle(event);
             }
-            turn.handled();
+        }
+    }
+
+    /** Claims a batch with one statement, and then runs the same handler for each message. */
+    @Component
+    @Profile("batches")
+    static class Batches {
+
+        private final SpringAmqpConsumer consumer;
+
+        Batches(SpringAmqpConsumer consumer) {
+            this.consumer = consumer;
+        }
+
+        @RabbitListener(queues = QUEUE)
+        @Transactional
+        public void on(List<Message<OrderPlaced>> batch) {
+            String claim = "insert into inbox (message_id) select unnest(?::uuid[]) on conflict do nothing returning message_id::text";
+            String[] ids = batch.stream().map(it -> it.getHeaders().get(AmqpHeaders.MESSAGE_ID, String.class)).toArray(String[]::new);
+            var claimed = new HashSet<>(consumer.database.queryForList(claim, String.class, (Object) ids));
+            for (int i = 0; i < ids.length; i++) {
+                if (claimed.remove(ids[i])) {
+                    consumer.handle(batch.get(i).getPayload());
+                }
+            }
         }
     }
 
@@ -68,9 +121,10 @@ class SpringAmqpConsumer {
         }
 
         @Bean
-        Declarables topology() {
+        Declarables topology(Turn turn) {
             var exchange = new TopicExchange(Contestant.EXCHANGE);
-            var queue = QueueBuilder.durable(QUEUE).quorum().build();
+            var quorum = QueueBuilder.durable(QUEUE).quorum();
+ var queue = (turn.ordered ? quorum.singleActiveConsumer() : quorum).build();
             return new Declarables(
                     exchange, queue, BindingBuilder.bind(queue).to(exchange).with(Contestant.EVENT));
         }

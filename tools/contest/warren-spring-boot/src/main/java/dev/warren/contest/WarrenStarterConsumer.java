@@ -17,6 +17,9 @@ class WarrenStarterConsumer {
     @Event(Contestant.EVENT)
     record OrderPlaced(UUID order, String item) {}
 
+    @Event(value = Contestant.EVENT, ordered = true)
+    record OrderedEvent(UUID order, String item) {}
+
     private final JdbcTemplate database;
     private final Turn turn;
 
@@ -27,7 +30,7 @@ class WarrenStarterConsumer {
 
     public static void main(String[] arguments) throws Exception {
         ConsumerTurns.run((turn, database) -> new SpringApplicationBuilder(WarrenStarterConsumer.class)
-                .profiles("concurrency-%s-batch-%s".formatted(turn.concurrency, turn.batchSize))
+                .profiles("%s-%s-batch-%s".formatted(turn.ordered ? "ordered" : "concurrency", turn.concurrency, turn.batchSize))
                 .properties(Map.of("spring.rabbitmq.addresses", turn.brokerUri))
                 .initializers(context -> {
                     context.getBeanFactory().registerSingleton("dataSource", database);
@@ -77,6 +80,24 @@ class WarrenStarterConsumer {
         @WarrenListener(concurrency = 32)
         void on(OrderPlaced event) {
             consumer.handle(event);
+        }
+    }
+
+    @Component
+    @Profile("ordered-4-batch-1")
+    record OrderedListener(WarrenStarterConsumer consumer) {
+        @WarrenListener(concurrency = 4)
+        void on(OrderedEvent event) {
+            consumer.handle(new OrderPlaced(event.order(), event.item()));
+        }
+    }
+
+    @Component
+    @Profile("ordered-4-batch-100")
+    record OrderedBatchingListener(WarrenStarterConsumer consumer) {
+        @WarrenListener(concurrency = 4, batchSize = 100)
+        void on(OrderedEvent event) {
+            consumer.handle(new OrderPlaced(event.order(), event.item()));
         }
     }
 }

@@ -9,7 +9,6 @@ import java.util.UUID;
 /** A Warren handler in a plain Java program. */
 final class WarrenConsumer {
 
-    @Event(Contestant.EVENT)
     record OrderPlaced(UUID order, String item) {}
 
     private WarrenConsumer() {}
@@ -18,6 +17,7 @@ final class WarrenConsumer {
         ConsumerTurns.run((turn, database) -> Warren.service("shipping")
                 .database(database)
                 .broker(turn.brokerUri)
+                .event(OrderPlaced.class, Contestant.EVENT, event -> { if (turn.ordered) { event.ordered(); } })
                 .handler(OrderPlaced.class, handler -> configure(handler, turn))
                 .start());
     }

@@ -68,7 +68,9 @@ final class ConsumingContest {
     private ObjectNode warmUp(ConsumingRunner runner, Duration limit) throws IOException, SQLException {
         var scenario = ConsumingScenario.FOUR_THREADS;
         ContestWarmUp.Load load = () -> runner.measure(
-                        scenario, servers.postgres().port(), OrderMessages.random(scenario.messages(shortRun)))
+                        scenario,
+                        servers.postgres().port(),
+                        OrderMessages.random(scenario.messages(shortRun), scenario.isOrdered()))
                 .path("messagesPerSecond")
                 .asDouble();
         return new ContestWarmUp(limit).run(runner.process(), load, progress);
@@ -79,7 +81,7 @@ final class ConsumingContest {
         var figures = JsonNodeFactory.instance.objectNode();
         int direct = servers.postgres().port();
         for (var scenario : scenarios) {
-            var messages = OrderMessages.random(scenario.messages(shortRun));
+            var messages = OrderMessages.random(scenario.messages(shortRun), scenario.isOrdered());
             int port = scenario == ConsumingScenario.DISTANT_DATABASE ? proxy.port() : direct;
             var row = figures.putObject(scenario.name());
             for (var runner : runners) {

@@ -69,6 +69,7 @@ final class ConsumingRunner {
 
         var rows = takeRows(scenario, messages);
         messages.requireStoredOnce(name, rows.stream().map(Row::order).toList());
+        messages.requireOrder(name, rows.stream().map(Row::order).toList());
         var commits = rows.stream()
                 .map(Row::committed)
                 .filter(from::isBefore)
@@ -89,7 +90,9 @@ final class ConsumingRunner {
 
     /** Warren uses another queue for a handler with concurrency, and would keep consuming the unused one. */
     private String vhost(ConsumingScenario scenario) {
-        return name + (scenario.concurrency == 1 ? "-default" : "-concurrent");
+        return name
+                + (scenario.isOrdered() ? "-ordered" : "")
+                + (scenario.concurrency == 1 ? "-default" : "-concurrent");
     }
 
     /** The contestant declares its own queue, in a turn without messages. */
@@ -117,7 +120,7 @@ final class ConsumingRunner {
 
     /** Blocks until the consumer has started and has handled a tenth of the messages. */
     private void startConsumer(ConsumingScenario scenario, int databasePort, int messages) throws IOException {
-        process.send("%s %s %s %s %s %s %s"
+        process.send("%s %s %s %s %s %s %s %s"
                 .formatted(
                         jdbcUrl(databasePort),
                         servers.brokerUri(vhost(scenario)),
@@ -125,7 +128,8 @@ final class ConsumingRunner {
                         scenario.concurrency,
                         scenario.batchSize(),
                         scenario.waitMillis(),
-                        messages));
+                        messages,
+                        scenario.isOrdered()));
         process.awaitAnswer();
     }
 
@@ -138,7 +142,7 @@ final class ConsumingRunner {
     private List<Row> takeRows(ConsumingScenario scenario, OrderMessages messages) throws SQLException {
         boolean inserts = scenario.waitMillis() == 0;
         String query = inserts
-                ? "select order_id, pg_xact_commit_timestamp(xmin) from shipments"
+                ? "select order_id, pg_xact_commit_timestamp(xmin) from shipments order by id"
                 : "select message_id, pg_xact_commit_timestamp(xmin) from inbox";
         var rows = new ArrayList<Row>();
         try (var connection = servers.postgres().connectAsSuperuser(name);

@@ -4,9 +4,11 @@ package dev.warren.system.bench;
 enum ConsumingScenario {
     ONE_THREAD("one insert", 1, 3_000),
     FOUR_THREADS("one insert", 4, 6_000),
-    BATCHING("one insert, Warren batching", 4, 10_000),
+    BATCHING("one insert, batches", 4, 20_000),
     DISTANT_DATABASE("one insert, 1 ms DB latency", 4, 3_000),
-    SLOW_HANDLER("waits 20 ms", 32, 9_600);
+    SLOW_HANDLER("waits 20 ms", 32, 9_600),
+    ORDERED("one insert, ordered", 4, 5_000),
+    ORDERED_BATCHING("ordered, Warren batching", 4, 10_000);
 
     /** More than Spring's prefetch of 250, or the consumers that start first would leave the last ones idle. */
     private static final int MINIMUM_PER_THREAD = 300;
@@ -30,9 +32,13 @@ enum ConsumingScenario {
         return this == SLOW_HANDLER ? 44 : 10;
     }
 
-    /** Applies to Warren only. */
     int batchSize() {
-        return this == BATCHING ? 100 : 1;
+        return this == BATCHING || this == ORDERED_BATCHING ? 100 : 1;
+    }
+
+    /** Spring AMQP then has a single active consumer, without batches. */
+    boolean isOrdered() {
+        return this == ORDERED || this == ORDERED_BATCHING;
     }
 
     int waitMillis() {

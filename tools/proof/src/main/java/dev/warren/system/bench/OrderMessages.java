@@ -1,5 +1,6 @@
 package dev.warren.system.bench;
 
+import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Connection;
 import dev.warren.local.Await;
@@ -7,6 +8,7 @@ import dev.warren.local.LocalException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** The CloudEvents that every contestant consumes in one round of a scenario. An event has the id of its order. */
-record OrderMessages(List<UUID> orders, Instant time) {
+record OrderMessages(List<UUID> orders, Instant time, boolean isOrdered) {
 
     static final String EXCHANGE = "order.events";
     static final String TYPE = "order.placed.v1";
@@ -25,17 +27,22 @@ record OrderMessages(List<UUID> orders, Instant time) {
     /** Makes the body 300 bytes long. */
     private static final String ITEM = "x".repeat(242);
 
-    static OrderMessages random(int count) {
-        return new OrderMessages(Stream.generate(UUID::randomUUID).limit(count).toList(), Instant.now());
+    private static final int SUBJECTS = 1_000;
+
+    /** The ids begin with the time, as those of Warren's publisher do. */
+    static OrderMessages random(int count, boolean isOrdered) {
+        var ids = Generators.timeBasedEpochGenerator();
+        return new OrderMessages(Stream.generate(ids::generate).limit(count).toList(), Instant.now(), isOrdered);
     }
 
     /** Blocks until the broker has confirmed all messages. */
     void publish(Connection broker) throws IOException {
         try (var channel = broker.createChannel()) {
             channel.confirmSelect();
-            for (UUID order : orders) {
+            for (int i = 0; i < orders.size(); i++) {
+                UUID order = orders.get(i);
                 String body = "{\"order\":\"%s\",\"item\":\"%s\"}".formatted(order, ITEM);
-                channel.basicPublish(EXCHANGE, TYPE, properties(order), body.getBytes(StandardCharsets.UTF_8));
+                channel.basicPublish(EXCHANGE, TYPE, properties(i), body.getBytes(StandardCharsets.UTF_8));
             }
             channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
         } catch (TimeoutException e) {
@@ -46,21 +53,48 @@ record OrderMessages(List<UUID> orders, Instant time) {
         }
     }
 
-    private BasicProperties properties(UUID order) {
+    private BasicProperties properties(int position) {
+        UUID order = orders.get(position);
+        var headers = new HashMap<String, Object>(Map.of(
+                "cloudEvents:specversion",
+                "1.0",
+                "cloudEvents:id",
+                order.toString(),
+                "cloudEvents:source",
+                "/shop",
+                "cloudEvents:type",
+                TYPE,
+                "cloudEvents:subject",
+                orders.get(isOrdered ? position % SUBJECTS : position).toString(),
+                "cloudEvents:sequence",
+                "1",
+                "cloudEvents:time",
+                time.toString()));
+        if (isOrdered) {
+            headers.put(
+                    "cloudEvents:predecessors",
+                    position < SUBJECTS ? "" : TYPE + "=" + orders.get(position - SUBJECTS));
+        }
         return new BasicProperties.Builder()
                 .messageId(order.toString())
                 .type(TYPE)
                 .contentType("application/json")
                 .deliveryMode(PERSISTENT)
-                .headers(Map.ofEntries(
-                        Map.entry("cloudEvents:specversion", "1.0"),
-                        Map.entry("cloudEvents:id", order.toString()),
-                        Map.entry("cloudEvents:source", "/shop"),
-                        Map.entry("cloudEvents:type", TYPE),
-                        Map.entry("cloudEvents:subject", order.toString()),
-                        Map.entry("cloudEvents:sequence", "1"),
-                        Map.entry("cloudEvents:time", time.toString())))
+                .headers(headers)
                 .build();
+    }
+
+    /** @throws LocalException {@code NOT_IN_ORDER} if an ordered event was stored before its predecessor */
+    void requireOrder(String contestant, List<UUID> rows) {
+        var positions = new HashMap<UUID, Integer>();
+        rows.forEach(row -> positions.put(row, positions.size()));
+        for (int i = SUBJECTS; isOrdered && i < orders.size(); i++) {
+            if (positions.getOrDefault(orders.get(i), 0) < positions.getOrDefault(orders.get(i - SUBJECTS), 0)) {
+                throw new LocalException(
+                        "NOT_IN_ORDER",
+                        "%s handled event %s before its predecessor".formatted(contestant, orders.get(i)));
+            }
+        }
     }
 
     /** @throws LocalException {@code NOT_STORED_ONCE} unless there is exactly one row for each order, and no other */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderMessagesTest {
 
-    private final OrderMessages messages = OrderMessages.random(2);
+    private final OrderMessages messages = OrderMessages.random(2, false);
     private final UUID first = messages.orders().getFirst();
     private final UUID second = messages.orders().getLast();
 
