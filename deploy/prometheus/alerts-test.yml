@@ -78,7 +78,7 @@ tests:
               description: >-
                 The broker is unreachable or is blocking publishers. Orders are accepted until the outbox is full. Check
                 the broker and its memory and disk alarms.
-              runbook: 'docs/operations/runbooks-messaging.md#the-outbox-is-growing'
+              runbook: 'docs/operations/runbooks.md#the-outbox-is-growing'
   - name: WarrenNotConsuming
     interval: 30s
     input_series:
@@ -95,7 +95,7 @@ tests:
               description: >-
                 Messages are accumulating in its queue. Read the cause under "broker" and "consuming" in GET /health of
                 the instance.
-              runbook: 'docs/operations/runbooks-messaging.md#a-service-is-not-consuming'
+              runbook: 'docs/operations/runbooks.md#a-service-is-not-consuming'
   - name: WarrenWorkStalled
     interval: 30s
     input_series:
@@ -112,7 +112,7 @@ tests:
               description: >-
                 Work that is due has stayed unfinished for longer than messaging.health.stall-threshold. Read "progress"
                 in GET /health of the instance.
-              runbook: 'docs/operations/runbooks-messaging.md#work-has-stalled'
+              runbook: 'docs/operations/runbooks.md#work-has-stalled'
   - name: WarrenOutboxOld
     interval: 30s
     input_series:
@@ -129,7 +129,7 @@ tests:
               description: >-
                 The broker is unavailable, or it rejects or returns this particular message. Check GET /health and the
                 log of the service.
-              runbook: 'docs/operations/runbooks-messaging.md#the-outbox-is-growing'
+              runbook: 'docs/operations/runbooks.md#the-outbox-is-growing'
   - name: WarrenOutboxFillsUp
     interval: 30s
     input_series:
@@ -148,7 +148,7 @@ tests:
               description: >-
                 When the outbox is full, the service rejects commands with 503. Check that the broker is reachable and
                 accepts messages.
-              runbook: 'docs/operations/runbooks-messaging.md#the-outbox-is-growing'
+              runbook: 'docs/operations/runbooks.md#the-outbox-is-growing'
   - name: WarrenMessagesReturned
     interval: 30s
     input_series:
@@ -165,7 +165,7 @@ tests:
               description: >-
                 No queue is bound for these messages, so they stay in the outbox. Import
                 deploy/rabbitmq/definitions.json.
-              runbook: 'docs/operations/runbooks-messaging.md#the-outbox-is-growing'
+              runbook: 'docs/operations/runbooks.md#the-outbox-is-growing'
   - name: WarrenDeadLetters
     interval: 30s
     input_series:
@@ -184,7 +184,7 @@ tests:
               description: >-
                 The service could not handle these messages. Inspect them with ./warren dead-letters list, fix the
                 cause, then redrive or discard them.
-              runbook: 'docs/operations/runbooks-messaging.md#dead-letters'
+              runbook: 'docs/operations/runbooks.md#dead-letters'
   - name: WarrenMessagesFail
     interval: 30s
     input_series:
@@ -201,7 +201,7 @@ tests:
               description: >-
                 A message becomes a dead letter after ten attempts, which take about four minutes. Find the error in the
                 log of the service and fix it.
-              runbook: 'docs/operations/runbooks-messaging.md#dead-letters'
+              runbook: 'docs/operations/runbooks.md#dead-letters'
   - name: WarrenMessagesLate
     interval: 30s
     input_series:
@@ -224,7 +224,7 @@ tests:
               description: >-
                 The 99th percentile of the time from publishing to handling is 9.925s. Check whether the consumer is
                 paused, failing or overloaded.
-              runbook: 'docs/operations/runbooks-messaging.md#messages-are-delayed'
+              runbook: 'docs/operations/runbooks.md#messages-are-delayed'
   - name: WarrenQueueLong
     interval: 30s
     input_series:
@@ -243,7 +243,7 @@ tests:
               description: >-
                 Messages arrive faster than the service handles them, or it has stopped consuming. Check GET /health of
                 the service, and add an instance if it is overloaded.
-              runbook: 'docs/operations/runbooks-messaging.md#messages-are-delayed'
+              runbook: 'docs/operations/runbooks.md#messages-are-delayed'
   - name: WarrenDeadlinesOverdue
     interval: 30s
     input_series:
@@ -260,7 +260,7 @@ tests:
               description: >-
                 Deadlines are postponed while the service cannot publish or has a message backlog. Check its outbox and
                 its queue.
-              runbook: 'docs/operations/runbooks-messaging.md#deadlines-are-overdue'
+              runbook: 'docs/operations/runbooks.md#deadlines-are-overdue'
   - name: WarrenOrdersGivenUp
     interval: 30s
     input_series:
@@ -279,7 +279,7 @@ tests:
               description: >-
                 The orders did not receive a reply before their deadline. Check that user-service and payment-service
                 are running and consuming.
-              runbook: 'docs/operations/runbooks-orders.md#an-order-is-stuck'
+              runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
   - name: WarrenOrdersWaiting
     interval: 30s
     input_series:
@@ -296,7 +296,7 @@ tests:
             exp_annotations:
               summary: "415 orders are waiting longer than usual for PAYMENT"
               description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
-              runbook: 'docs/operations/runbooks-orders.md#an-order-is-stuck'
+              runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
   - name: WarrenPaymentsStuck
     interval: 30s
     input_series:
@@ -315,7 +315,7 @@ tests:
               description: >-
                 Their status is UNRESOLVED or REFUND_FAILED, and their orders remain unsettled. Look up each payment at
                 the provider before you retry it.
-              runbook: 'docs/operations/runbooks-orders.md#an-order-is-stuck'
+              runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
   - name: WarrenDependencyDown
     interval: 30s
     input_series:
@@ -332,7 +332,7 @@ tests:
               description: >-
                 The circuit breaker is open, so only probe calls are sent and messages wait in the queue. Restore the
                 dependency; processing then resumes automatically.
-              runbook: 'docs/operations/runbooks-orders.md#the-payment-provider-or-mail-server-is-down'
+              runbook: 'docs/operations/runbooks.md#the-payment-provider-or-mail-server-is-down'
   - name: WarrenDependencyFailing
     interval: 30s
     input_series:
@@ -351,7 +351,7 @@ tests:
               description: >-
                 Each call is retried with the same idempotency key, which delays processing. Check the dependency and
                 the log of the calling service.
-              runbook: 'docs/operations/runbooks-orders.md#the-payment-provider-or-mail-server-is-down'
+              runbook: 'docs/operations/runbooks.md#the-payment-provider-or-mail-server-is-down'
   - name: WarrenBindingLost
     interval: 30s
     input_series:
@@ -368,7 +368,7 @@ tests:
               description: >-
                 Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
                 replay --missed command shown in the log of the service.
-              runbook: 'docs/operations/runbooks-messaging.md#a-queue-or-a-binding-was-deleted'
+              runbook: 'docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted'
   - name: WarrenEdgeUnanswered
     interval: 30s
     input_series:
@@ -385,7 +385,7 @@ tests:
               description: >-
                 The gateway rejects requests for this service with 503 and sends only probes. Check that its instances
                 are running and reachable.
-              runbook: 'docs/operations/runbooks-http.md#the-gateway-cannot-reach-a-service'
+              runbook: 'docs/operations/runbooks.md#the-gateway-cannot-reach-a-service'
   - name: WarrenRequestsFail
     interval: 30s
     input_series:
@@ -404,7 +404,7 @@ tests:
               description: >-
                 Its database may be unavailable, its outbox may be full, or a service that it forwards requests to may
                 not respond. Check GET /health and the log.
-              runbook: 'docs/operations/runbooks-http.md#http-requests-fail'
+              runbook: 'docs/operations/runbooks.md#http-requests-fail'
   - name: WarrenReadersCutOff
     interval: 30s
     input_series:
@@ -423,7 +423,7 @@ tests:
               description: >-
                 The clients can reconnect and receive the missed events. Let them filter the feed, or raise
                 edge.feed.memory.
-              runbook: 'docs/operations/runbooks-http.md#live-feed-clients-are-disconnected-or-reset'
+              runbook: 'docs/operations/runbooks.md#live-feed-clients-are-disconnected-or-reset'
   - name: WarrenConnectionsShort
     interval: 30s
     input_series:

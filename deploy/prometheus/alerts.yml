@@ -44,7 +44,7 @@ groups:
           description: >-
             The broker is unreachable or is blocking publishers. Orders are accepted until the outbox is full. Check the
             broker and its memory and disk alarms.
-          runbook: docs/operations/runbooks-messaging.md#the-outbox-is-growing
+          runbook: docs/operations/runbooks.md#the-outbox-is-growing
 
       - alert: WarrenNotConsuming
         expr: warren_consuming == 0
@@ -55,7 +55,7 @@ groups:
           description: >-
             Messages are accumulating in its queue. Read the cause under "broker" and "consuming" in GET /health of the
             instance.
-          runbook: docs/operations/runbooks-messaging.md#a-service-is-not-consuming
+          runbook: docs/operations/runbooks.md#a-service-is-not-consuming
 
       - alert: WarrenWorkStalled
         expr: warren_work_stalled == 1
@@ -65,7 +65,7 @@ groups:
           description: >-
             Work that is due has stayed unfinished for longer than messaging.health.stall-threshold. Read "progress" in
             GET /health of the instance.
-          runbook: docs/operations/runbooks-messaging.md#work-has-stalled
+          runbook: docs/operations/runbooks.md#work-has-stalled
 
       - alert: WarrenOutboxOld
         expr: max by (application) (warren_outbox_oldest_age_seconds) > 30
@@ -76,7 +76,7 @@ groups:
           description: >-
             The broker is unavailable, or it rejects or returns this particular message. Check GET /health and the log
             of the service.
-          runbook: docs/operations/runbooks-messaging.md#the-outbox-is-growing
+          runbook: docs/operations/runbooks.md#the-outbox-is-growing
 
       - alert: WarrenOutboxFillsUp
         expr: max by (application) (warren_outbox_pending / warren_outbox_capacity) > 0.5
@@ -87,7 +87,7 @@ groups:
           description: >-
             When the outbox is full, the service rejects commands with 503. Check that the broker is reachable and
             accepts messages.
-          runbook: docs/operations/runbooks-messaging.md#the-outbox-is-growing
+          runbook: docs/operations/runbooks.md#the-outbox-is-growing
 
       - alert: WarrenMessagesReturned
         expr: sum by (application) (increase(warren_messages_returned_total[5m])) > 0
@@ -96,7 +96,7 @@ groups:
           summary: "RabbitMQ is returning messages from {{ $labels.application }} as unroutable"
           description: >-
             No queue is bound for these messages, so they stay in the outbox. Import deploy/rabbitmq/definitions.json.
-          runbook: docs/operations/runbooks-messaging.md#the-outbox-is-growing
+          runbook: docs/operations/runbooks.md#the-outbox-is-growing
 
       - alert: WarrenDeadLetters
         expr: max by (application) (warren_dead_letters) > 0
@@ -107,7 +107,7 @@ groups:
           description: >-
             The service could not handle these messages. Inspect them with ./warren dead-letters list, fix the cause,
             then redrive or discard them.
-          runbook: docs/operations/runbooks-messaging.md#dead-letters
+          runbook: docs/operations/runbooks.md#dead-letters
 
       - alert: WarrenMessagesFail
         expr: sum by (application) (increase(warren_messages_retried_total[5m])) > 20
@@ -118,7 +118,7 @@ groups:
           description: >-
             A message becomes a dead letter after ten attempts, which take about four minutes. Find the error in the log
             of the service and fix it.
-          runbook: docs/operations/runbooks-messaging.md#dead-letters
+          runbook: docs/operations/runbooks.md#dead-letters
 
       - alert: WarrenMessagesLate
         expr: >-
@@ -130,7 +130,7 @@ groups:
           description: >-
             The 99th percentile of the time from publishing to handling is {{ $value | humanizeDuration }}. Check
             whether the consumer is paused, failing or overloaded.
-          runbook: docs/operations/runbooks-messaging.md#messages-are-delayed
+          runbook: docs/operations/runbooks.md#messages-are-delayed
 
       - alert: WarrenQueueLong
         expr: max by (queue) (warren_queue_messages{queue=~"[a-z-]+\\.events"}) > 5000
@@ -141,7 +141,7 @@ groups:
           description: >-
             Messages arrive faster than the service handles them, or it has stopped consuming. Check GET /health of the
             service, and add an instance if it is overloaded.
-          runbook: docs/operations/runbooks-messaging.md#messages-are-delayed
+          runbook: docs/operations/runbooks.md#messages-are-delayed
 
       - alert: WarrenDeadlinesOverdue
         expr: max by (application) (warren_deadlines_overdue) > 100
@@ -152,7 +152,7 @@ groups:
           description: >-
             Deadlines are postponed while the service cannot publish or has a message backlog. Check its outbox and its
             queue.
-          runbook: docs/operations/runbooks-messaging.md#deadlines-are-overdue
+          runbook: docs/operations/runbooks.md#deadlines-are-overdue
 
       - alert: WarrenOrdersGivenUp
         expr: sum by (reason) (increase(warren_orders_cancelled_total{reason=~".+_TIMEOUT"}[10m])) > 0
@@ -162,7 +162,7 @@ groups:
           description: >-
             The orders did not receive a reply before their deadline. Check that user-service and payment-service are
             running and consuming.
-          runbook: docs/operations/runbooks-orders.md#an-order-is-stuck
+          runbook: docs/operations/runbooks.md#an-order-is-stuck
 
       - alert: WarrenOrdersWaiting
         expr: max by (cause) (warren_orders_waiting{cause=~"CREDIT|PAYMENT|RELEASE"}) > 0
@@ -171,7 +171,7 @@ groups:
         annotations:
           summary: "{{ $value }} orders are waiting longer than usual for {{ $labels.cause }}"
           description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
-          runbook: docs/operations/runbooks-orders.md#an-order-is-stuck
+          runbook: docs/operations/runbooks.md#an-order-is-stuck
 
       - alert: WarrenPaymentsStuck
         expr: max(warren_payments_stuck) > 0
@@ -182,7 +182,7 @@ groups:
           description: >-
             Their status is UNRESOLVED or REFUND_FAILED, and their orders remain unsettled. Look up each payment at the
             provider before you retry it.
-          runbook: docs/operations/runbooks-orders.md#an-order-is-stuck
+          runbook: docs/operations/runbooks.md#an-order-is-stuck
 
       - alert: WarrenDependencyDown
         expr: min by (dependency) (warren_dependency_available) == 0
@@ -193,7 +193,7 @@ groups:
           description: >-
             The circuit breaker is open, so only probe calls are sent and messages wait in the queue. Restore the
             dependency; processing then resumes automatically.
-          runbook: docs/operations/runbooks-orders.md#the-payment-provider-or-mail-server-is-down
+          runbook: docs/operations/runbooks.md#the-payment-provider-or-mail-server-is-down
 
       - alert: WarrenDependencyFailing
         expr: >-
@@ -206,7 +206,7 @@ groups:
           description: >-
             Each call is retried with the same idempotency key, which delays processing. Check the dependency and the
             log of the calling service.
-          runbook: docs/operations/runbooks-orders.md#the-payment-provider-or-mail-server-is-down
+          runbook: docs/operations/runbooks.md#the-payment-provider-or-mail-server-is-down
 
       - alert: WarrenBindingLost
         expr: sum by (application) (increase(warren_bindings_repaired_total[15m])) > 0
@@ -216,7 +216,7 @@ groups:
           description: >-
             Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
             replay --missed command shown in the log of the service.
-          runbook: docs/operations/runbooks-messaging.md#a-queue-or-a-binding-was-deleted
+          runbook: docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted
 
       - alert: WarrenEdgeUnanswered
         expr: min by (service) (warren_gateway_available) == 0
@@ -227,7 +227,7 @@ groups:
           description: >-
             The gateway rejects requests for this service with 503 and sends only probes. Check that its instances are
             running and reachable.
-          runbook: docs/operations/runbooks-http.md#the-gateway-cannot-reach-a-service
+          runbook: docs/operations/runbooks.md#the-gateway-cannot-reach-a-service
 
       - alert: WarrenRequestsFail
         expr: >-
@@ -240,7 +240,7 @@ groups:
           description: >-
             Its database may be unavailable, its outbox may be full, or a service that it forwards requests to may not
             respond. Check GET /health and the log.
-          runbook: docs/operations/runbooks-http.md#http-requests-fail
+          runbook: docs/operations/runbooks.md#http-requests-fail
 
       - alert: WarrenReadersCutOff
         expr: sum by (application) (increase(warren_feed_cut_off_total{why="too_slow"}[10m])) > 10
@@ -250,7 +250,7 @@ groups:
           description: >-
             The clients can reconnect and receive the missed events. Let them filter the feed, or raise
             edge.feed.memory.
-          runbook: docs/operations/runbooks-http.md#live-feed-clients-are-disconnected-or-reset
+          runbook: docs/operations/runbooks.md#live-feed-clients-are-disconnected-or-reset
 
       - alert: WarrenConnectionsShort
         expr: max by (application, instance) (hikaricp_connections_pending) > 0

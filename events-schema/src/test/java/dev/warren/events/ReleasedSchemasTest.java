@@ -82,12 +82,12 @@ class ReleasedSchemasTest {
                 .containsExactly(
                         "order.placed.v1 $.items[].quantity changed its maximum from 10000 to 100: user-service, once"
                                 + " upgraded, cannot read earlier events in queues, dead letters and the journal."
-                                + " Add a new version instead (docs/shop/event-versions.md)",
+                                + " Add a new version instead (docs/shop/events.md#event-versions)",
                         "order.placed.v1 $.paymentMethod was removed: user-service, until upgraded, cannot read new"
-                                + " events. Add a new version instead (docs/shop/event-versions.md)",
+                                + " events. Add a new version instead (docs/shop/events.md#event-versions)",
                         "order.placed.v1 $.coupon became required: user-service, once upgraded, cannot read earlier"
                                 + " events in queues, dead letters and the journal."
-                                + " Add a new version instead (docs/shop/event-versions.md)");
+                                + " Add a new version instead (docs/shop/events.md#event-versions)");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ReleasedSchemasTest {
         String type = released.file().replaceFirst("\\.json$", "");
         return SchemaChanges.between(released.schema(), released::definition, changed, Released::currentDefinition)
                 .stream()
-                .map(change -> "%s %s %s: %s. Add a new version instead (docs/shop/event-versions.md)"
+                .map(change -> "%s %s %s: %s. Add a new version instead (docs/shop/events.md#event-versions)"
                         .formatted(type, change.path(), change.what(), whom(change, Hearers.of(type))))
                 .toList();
     }

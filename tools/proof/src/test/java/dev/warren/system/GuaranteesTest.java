@@ -12,31 +12,28 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each guarantee in the manual names tests that CI runs. */
 class GuaranteesTest {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path PAGE = PROJECT.resolve("docs/reference/guarantees.md");
     private static final Pattern MENTION = Pattern.compile("`(\\w+(?:Test|IT))`(†?)");
     private static final Pattern CONDITION = Pattern.compile("@(Enabled|Disabled)\\w*");
     private static final Pattern ONLY_WHEN_LONG =
             Pattern.compile("(@Enabled|@Disabled|assume)\\w*\\([^;{]*\"warren\\.long\"");
 
-    @ParameterizedTest
-    @ValueSource(strings = {"guarantees.md", "library-guarantees.md", "operations-guarantees.md"})
-    void each_guarantee_names_a_test(String page) throws IOException {
-        assertThat(text(page).split("\n\n(?=\\*\\*|#)"))
+    @Test
+    void each_guarantee_names_a_test() throws IOException {
+        assertThat(Files.readString(PAGE).split("\n\n(?=\\*\\*|#)"))
                 .filteredOn(paragraph -> paragraph.startsWith("**"))
                 .isNotEmpty()
                 .allSatisfy(guarantee -> assertThat(guarantee).containsPattern(MENTION));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"guarantees.md", "library-guarantees.md", "operations-guarantees.md"})
-    void the_named_tests_exist_are_never_disabled_and_are_marked_if_slow(String page) throws IOException {
+    @Test
+    void the_named_tests_exist_are_never_disabled_and_are_marked_if_slow() throws IOException {
         List<Path> tests = Sources.ofTests();
-        assertThat(MENTION.matcher(text(page)).results())
+        assertThat(MENTION.matcher(Files.readString(PAGE)).results())
                 .isNotEmpty()
                 .allSatisfy(mention -> assertThat(tests)
                         .filteredOn(test -> test.endsWith(mention.group(1) + ".java"))
@@ -101,9 +98,5 @@ class GuaranteesTest {
     private static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-    }
-
-    private static String text(String page) throws IOException {
-        return Files.readString(PROJECT.resolve("docs/reference").resolve(page));
     }
 }

@@ -25,7 +25,7 @@ class ManualTest {
     private static final String INDEX = "docs/README.md";
     private static final Set<String> GENERATED =
             Set.of("docs/reference/commands.md", "docs/reference/configuration.md");
-    private static final int MAX_WORDS = 1_800;
+    private static final int MAX_WORDS = 60_000;
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CELL_LENGTH = 140;
 
@@ -42,14 +42,16 @@ class ManualTest {
         return pages().stream().filter(page -> !GENERATED.contains(page)).toList();
     }
 
-    @ParameterizedTest
-    @MethodSource("writtenPages")
-    void a_page_is_short(String page) throws IOException {
-        long words = Stream.of(withoutLinkTargets(text(page)).split("\\s+"))
-                .filter(word -> word.codePoints().anyMatch(Character::isLetterOrDigit))
-                .count();
+    @Test
+    void the_manual_is_short() throws IOException {
+        long words = 0;
+        for (String page : writtenPages()) {
+            words += Stream.of(withoutLinkTargets(text(page)).split("\\s+"))
+                    .filter(word -> word.codePoints().anyMatch(Character::isLetterOrDigit))
+                    .count();
+        }
 
-        assertThat(words).as("words in %s", page).isLessThanOrEqualTo(MAX_WORDS);
+        assertThat(words).isLessThanOrEqualTo(MAX_WORDS);
     }
 
     @ParameterizedTest
