@@ -21,13 +21,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Stops what {@code up} has started and nothing else: the services together, then the mail sink, the database, the broker. */
+/** Stops what {@code up} has started and nothing else: first the services, then the servers that they use. */
 @Command(name = "down", description = "Stop everything that ./warren up started. Other processes are not affected.")
 public final class Down implements Callable<Integer> {
 
@@ -108,18 +109,7 @@ public final class Down implements Callable<Integer> {
         if (!recorded.isEmpty()) {
             new CacheWriter(home).start(state, recorded);
         }
-        parts.stripe().running().ifPresent(it -> stop(StripePart.NAME, () -> StripePart.stop(it)));
-        if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
-            stop("mail sink", () -> parts.mail().stop(state.mail()));
-        }
-        if (parts.database().isOursRunning()) {
-            stop("database", parts.database()::stop);
-        }
-        if (parts.broker().isOursRunning()) {
-            stop("broker", parts.broker()::stop);
-        } else if (state.startedBroker() != null && !state.broker().isOurs()) {
-            System.out.println("  The broker was left running, because ./warren up did not start it.");
-        }
+        stopServers(state);
         file.delete();
         if (!recorded.isEmpty()) {
             steps.step(
@@ -131,12 +121,7 @@ public final class Down implements Callable<Integer> {
     private void stopServices(State state) {
         List<Instance> running = state.instances().stream().filter(state::runs).toList();
         if (!running.isEmpty()) {
-            steps.step("services", () -> {
-                List<String> killed = stopTogether(running, state);
-                return killed.isEmpty()
-                        ? "stopped"
-                        : "stopped; killed after the shutdown timeout: " + String.join(", ", killed);
-            });
+            steps.step("services", () -> outcome(stopTogether(running, state)));
         }
     }
 
@@ -150,7 +135,37 @@ public final class Down implements Callable<Integer> {
         return killed;
     }
 
-    private void stop(String label, BooleanSupplier stop) {
-        steps.step(label, () -> stop.getAsBoolean() ? "stopped" : "killed after the shutdown timeout");
+    /** They do not depend on each other, so they stop at the same time. */
+    private void stopServers(State state) {
+        var stops = new LinkedHashMap<String, BooleanSupplier>();
+        parts.stripe().running().ifPresent(it -> stops.put(StripePart.NAME, () -> StripePart.stop(it)));
+        if (state.startedMail() != null && parts.mail().isRunning(state.mail())) {
+            stops.put("mail sink", () -> parts.mail().stop(state.mail()));
+        }
+        if (parts.database().isOursRunning()) {
+            stops.put("database", parts.database()::stop);
+        }
+        if (parts.broker().isOursRunning()) {
+            stops.put("broker", parts.broker()::stop);
+        } else if (state.startedBroker() != null && !state.broker().isOurs()) {
+            System.out.println("  The broker was left running, because ./warren up did not start it.");
+        }
+        if (!stops.isEmpty()) {
+            steps.step("servers", () -> {
+                List<String> killed = Collections.synchronizedList(new ArrayList<>());
+                Together.run(stops.entrySet().stream().map(stop -> () -> {
+                    if (!stop.getValue().getAsBoolean()) {
+                        killed.add(stop.getKey());
+                    }
+                }));
+                return String.join(", ", stops.keySet()) + " " + outcome(killed);
+            });
+        }
+    }
+
+    private static String outcome(List<String> killed) {
+        return killed.isEmpty()
+                ? "stopped"
+                : "stopped; killed after the shutdown timeout: " + String.join(", ", killed);
     }
 }
