@@ -9,6 +9,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -82,19 +83,30 @@ record PendingWork(Participant service, Messaging.Infrastructure infrastructure,
     /** Looks in the order in which a message travels. */
     private List<String> find(Channel channel) throws IOException, SQLException {
         var pending = new ArrayList<String>();
-        long unsent = Sql.select(
+        try {
+            add(pending, unsent(), "in the outbox");
+        } catch (SQLException e) {
+            // A pool may hand out a connection that the server has closed.
+            if (!Failures.isLostConnection(e)) {
+                throw e;
+            }
+            pending.add("an unknown number in the outbox (%s)".formatted(Failures.reason(e)));
+        }
+        for (String queue : queues()) {
+            add(pending, channel.queueDeclarePassive(queue).getMessageCount(), "in queue " + queue);
+        }
+        add(pending, deliveries.count(), "being handled");
+        return pending;
+    }
+
+    private long unsent() throws SQLException {
+        return Sql.select(
                         infrastructure.database(),
                         OUTBOX,
                         row -> row.number("messages"),
                         infrastructure.clock().instant(),
                         service.ownExchange())
                 .getFirst();
-        add(pending, unsent, "in the outbox");
-        for (String queue : queues()) {
-            add(pending, channel.queueDeclarePassive(queue).getMessageCount(), "in queue " + queue);
-        }
-        add(pending, deliveries.count(), "being handled");
-        return pending;
     }
 
     private static void add(List<String> pending, long messages, String where) {
