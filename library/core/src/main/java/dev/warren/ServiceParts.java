@@ -5,6 +5,8 @@ import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.limit.Guard;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.handlers.HandlerDefinition;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles what a {@link Warren} adds to the engine, and starts and stops it in order. */
 final class ServiceParts {
+
+    private static final String TOO_MANY_CONNECTIONS = "53300";
     final Messaging messaging;
     /** Null if a framework has created the engine and closes it. */
     private final @Nullable StartupCheck check;
@@ -89,8 +93,8 @@ final class ServiceParts {
             messaging.awaitTables(timeout);
             check.afterMigrations();
             answerRequests();
-            heldEvents().keepOrder(() -> awaitBroker(timeout));
-            repeats.start();
+            whenConnectionIsFree(timeout, () -> heldEvents().keepOrder(() -> awaitBroker(timeout)));
+            whenConnectionIsFree(timeout, repeats::start);
             messaging.progress().add(Unfinished.Kind.DUE, repeats::overdue);
             return commands;
         } catch (InterruptedException | RuntimeException e) {
@@ -99,6 +103,28 @@ final class ServiceParts {
         } catch (SQLException e) {
             close();
             throw new IllegalStateException("%s cannot start: %s".formatted(service.name, e.getMessage()), e);
+        }
+    }
+
+    private interface Step {
+        void run() throws SQLException, InterruptedException;
+    }
+
+    /** The consumers are starting by now, and may briefly hold every connection that the database allows. */
+    private static void whenConnectionIsFree(Duration timeout, Step step) throws SQLException, InterruptedException {
+        long began = System.nanoTime();
+        var backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
+        while (true) {
+            try {
+                step.run();
+                return;
+            } catch (SQLException e) {
+                if (Failures.sqlState(e).filter(TOO_MANY_CONNECTIONS::equals).isEmpty()
+                        || System.nanoTime() - began > timeout.toNanos()) {
+                    throw e;
+                }
+                Thread.sleep(backoff.next());
+            }
         }
     }
 

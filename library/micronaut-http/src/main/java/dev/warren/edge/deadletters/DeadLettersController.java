@@ -16,7 +16,6 @@ import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.deadletters.RefusedException;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.annotation.Introspected;
-import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -121,10 +120,8 @@ class DeadLettersController {
             @Nullable @QueryValue String type,
             @Nullable @QueryValue String reason,
             @QueryValue(defaultValue = "false") boolean force,
-            Caller caller,
-            HttpRequest<?> request)
+            Caller caller)
             throws SQLException {
-        requireOnlyFilters(request);
         Redrive started = letters().redrive(filter(null, type, reason), force, caller.name());
         return HttpResponse.<Redrive>accepted(URI.create("/dead-letters/redrives/" + started.id()))
                 .body(started);
@@ -147,10 +144,8 @@ class DeadLettersController {
     ForecastView forecast(
             @Nullable @QueryValue String type,
             @Nullable @QueryValue String reason,
-            @QueryValue(defaultValue = "false") boolean force,
-            HttpRequest<?> request)
+            @QueryValue(defaultValue = "false") boolean force)
             throws SQLException, InterruptedException {
-        requireOnlyFilters(request);
         var forecast = letters().forecast(filter(null, type, reason), force);
         return new ForecastView(forecast.matching(), forecast.handled(), forecast.failing(), forecast.toString());
     }
@@ -182,19 +177,6 @@ class DeadLettersController {
                             .formatted(LONGEST_REASON));
         }
         return view(letters().discard(letter, reason, caller.name()));
-    }
-
-    /** An ignored parameter, such as {@code id}, would select all dead letters. */
-    private static void requireOnlyFilters(HttpRequest<?> request) {
-        request.getParameters().forEach((name, values) -> {
-            boolean isParked = name.equals("status") && values.equals(List.of("PARKED"));
-            if (!isParked && !(List.of("type", "reason", "force").contains(name) && values.size() == 1)) {
-                throw ProblemException.invalid(
-                        "query",
-                        name,
-                        "may have only type, reason and force, each once. For one dead letter, use /dead-letters/{id}/redrive");
-            }
-        });
     }
 
     private DeadLetterView view(DeadLetter letter) throws SQLException {
