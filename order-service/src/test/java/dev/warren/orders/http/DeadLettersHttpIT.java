@@ -121,8 +121,8 @@ class DeadLettersHttpIT {
 
         assertThat(code(service.post(
                         "/dead-letters/redrive?id=" + letter.get("id").asText(), "")))
-                .isEqualTo("INVALID_VALUE");
-        assertThat(code(service.get("/dead-letters/forecast?reson=JSON"))).isEqualTo("INVALID_VALUE");
+                .isEqualTo("UNKNOWN_FIELD");
+        assertThat(code(service.get("/dead-letters/forecast?reson=JSON"))).isEqualTo("UNKNOWN_FIELD");
         assertThat(service.get(path(letter)).json().get("version").asInt()).isEqualTo(1);
     }
 
