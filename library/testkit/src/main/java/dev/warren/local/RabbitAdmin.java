@@ -262,7 +262,8 @@ public final class RabbitAdmin {
         } catch (HttpTimeoutException | ConnectException e) {
             throw e;
         } catch (IOException e) {
-            if (request.method().equals("POST")) {
+            // Importing the same definitions twice changes nothing.
+            if (request.method().equals("POST") && !request.uri().getPath().endsWith("/api/definitions")) {
                 throw e;
             }
             return HTTP.send(request, BodyHandlers.ofString());
