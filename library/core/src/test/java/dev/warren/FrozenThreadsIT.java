@@ -48,6 +48,7 @@ class FrozenThreadsIT {
         NEEDED.put("dead-letters", "queue workshop.events.dead has not been handled");
         NEEDED.put("batches", "deadline");
         NEEDED.put("repeats", "recurring events have not been scheduled");
+        NEEDED.put("pauses", "the pauses of handlers have not been read");
         NEEDED.put("queue-depths", "the broker has not reported the depth");
         NEEDED.put("progress", "progress could not be measured");
         NEEDED.put("AMQP Connection.*", "has been in the outbox");
@@ -58,7 +59,7 @@ class FrozenThreadsIT {
 
     /** They only observe or repair, or another thread takes over. */
     private static final String DISPENSABLE = "publisher|heartbeat|clock|cleaning|handler-timer|retry-queues"
-            + "|held-events|workshop-publishes-.*|socket-watchdog|database-watchdog|policies";
+            + "|held-events|workshop-publishes-.*|socket-watchdog|database-watchdog|policies|journal-age";
 
     private static final String NOT_THE_ENGINE = "main|application|HikariPool.*|pool-.*|PostgreSQL.*|ForkJoinPool.*"
             + "|HttpClient.*|VirtualThread.*|Common-Cleaner|Cleaner.*|.*-Poller|logback.*";

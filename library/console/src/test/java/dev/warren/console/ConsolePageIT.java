@@ -276,6 +276,8 @@ class ConsolePageIT {
     }
 
     private void confirm() {
+        // A bulk action counts its items before it opens the dialog.
+        see("dialog[open]");
         page.locator("dialog [name=reason]").all().forEach(reason -> reason.fill(MARKUP));
         click("dialog .actions button:last-child");
     }

@@ -7,7 +7,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transactions in which events are handled, unless a listener has attributes of its own.
+ * The transactions in which events are handled, unless a listener declares other attributes.
  *
  * @param awaitStart blocks until the template can be used
  */

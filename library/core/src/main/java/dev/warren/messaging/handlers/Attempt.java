@@ -49,7 +49,7 @@ final class Attempt {
     /** Held events whose turn has come. */
     final List<Message> released = new ArrayList<>();
 
-    /** Ordered events that were left out of the batch, and each need a transaction of their own. */
+    /** Ordered events that were left out of the batch, because each needs a separate transaction. */
     final List<Task> separate = new ArrayList<>();
 
     /** Whether the transaction got as far as calling the handler. */

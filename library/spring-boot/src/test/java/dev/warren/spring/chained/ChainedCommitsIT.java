@@ -48,7 +48,7 @@ class ChainedCommitsIT {
     @Import(Sales.class)
     static class Till {
 
-        /** JPA is on this class path, and its manager commits by itself. */
+        /** JPA is on this class path, and commits cannot be chained with its manager. */
         @Bean
         JdbcTransactionManager transactionManager(DataSource database) {
             return new JdbcTransactionManager(database);

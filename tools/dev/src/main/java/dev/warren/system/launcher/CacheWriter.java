@@ -35,7 +35,7 @@ public record CacheWriter(Home home) {
             exec "$@"
             """;
 
-    /** Starts the process and returns at once. The instances must have been told to stop. */
+    /** Starts the process and returns at once. The instances must be shutting down. */
     public void start(State state, List<Service> recorded) {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx32m",
