@@ -48,6 +48,7 @@ class RollingVersionsIT {
             first.stop();
             awaitMore(said, OLDER);
             first.launch(saying(NEWER));
+            first.awaitReady();
             awaitBoth(said);
             rig.remove(second);
             rig.awaitReady();

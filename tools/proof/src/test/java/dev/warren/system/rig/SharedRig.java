@@ -3,6 +3,7 @@ package dev.warren.system.rig;
 import dev.warren.local.Await;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -16,7 +17,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * such as parked messages, is for the last ones, which say so by {@link org.junit.jupiter.api.Order}. Classes that are marked with
  * {@link BesideTheSharedRig} share a second one.
  */
-public final class SharedRig implements ParameterResolver, TestWatcher {
+public final class SharedRig implements ParameterResolver, TestWatcher, AfterAllCallback {
 
     /** For the class that must know every order that there is. */
     public static final int FIRST = 0;
@@ -73,6 +74,15 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
         rig.awaitReady();
     }
 
+    /** Removes the instances that a failed class has left, because later classes expect one of each service. */
+    @Override
+    public void afterAll(ExtensionContext context) {
+        Rig rig = store(context).get(name(context), Rig.class);
+        if (rig != null) {
+            rig.names().forEach(name -> rig.instances(name).stream().skip(1).forEach(rig::remove));
+        }
+    }
+
     /** A process that is not ready may be suspended or about to exit, so it is replaced. */
     private static void recover(ServiceProcess service) {
         service.toBroker().heal();
@@ -86,16 +96,23 @@ public final class SharedRig implements ParameterResolver, TestWatcher {
     }
 
     private static Rig of(ExtensionContext context) {
-        boolean second = AnnotationSupport.isAnnotated(context.getRequiredTestClass(), BesideTheSharedRig.class);
-        return context.getRoot()
-                .getStore(Namespace.create(SharedRig.class))
+        return store(context)
                 .getOrComputeIfAbsent(
-                        second ? "second" : QUICK ? "quick" : "shared",
+                        name(context),
                         name -> Rig.at(Site.ofTest(name)
                                         .with(SLOWER_HEARTBEATS)
                                         .with(RARE_REBINDING)
                                         .with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
+    }
+
+    private static ExtensionContext.Store store(ExtensionContext context) {
+        return context.getRoot().getStore(Namespace.create(SharedRig.class));
+    }
+
+    private static String name(ExtensionContext context) {
+        boolean second = AnnotationSupport.isAnnotated(context.getRequiredTestClass(), BesideTheSharedRig.class);
+        return second ? "second" : QUICK ? "quick" : "shared";
     }
 }
