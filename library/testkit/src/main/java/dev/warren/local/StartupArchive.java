@@ -45,11 +45,15 @@ public final class StartupArchive {
 
     /** The JVM accepts an archive from another folder, and then fails on the sealed packages in it. */
     private static void deleteIfMoved(Path archive) {
+        Path folder = archive.resolveSibling("");
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
         Path origin = archive.resolveSibling(archive.getFileName() + ".origin");
-        String here = archive.toAbsolutePath().normalize().toString();
         try {
-            if (Files.isDirectory(archive.resolveSibling(""))
-                    && !(Files.exists(origin) && Files.readString(origin).equals(here))) {
+            // A folder that is reached through a symbolic link has not moved.
+            String here = folder.toRealPath().resolve(archive.getFileName()).toString();
+            if (!(Files.exists(origin) && Files.readString(origin).equals(here))) {
                 Files.deleteIfExists(archive);
                 Files.writeString(origin, here);
             }

@@ -40,6 +40,15 @@ class StartupArchiveTest {
         assertThat(moved.resolve("order-service/target/order-service.jsa")).doesNotExist();
     }
 
+    @Test
+    void a_project_that_is_reached_through_a_symbolic_link_keeps_it(@TempDir Path elsewhere) throws Exception {
+        Path linked = Files.createSymbolicLink(elsewhere.resolve("project"), project);
+
+        StartupArchive.flags(new BuiltJar(linked, linked.resolve("copies"), "order-service"), false);
+
+        assertThat(archive).exists();
+    }
+
     private static Path written(Path file, int second) throws Exception {
         Files.writeString(file, "");
         return Files.setLastModifiedTime(file, FileTime.fromMillis(second * 1000L));
