@@ -32,7 +32,8 @@ final class LateListeners implements BeanPostProcessor, SmartInitializingSinglet
         if (listeners != null
                 && !listeners.contains(name)
                 && beans.containsBeanDefinition(name)
-                && beans.isSingleton(name)
+                // The factory's own isSingleton would ask a FactoryBean, which is still being created.
+                && beans.getMergedBeanDefinition(name).isSingleton()
                 && !ListenerMethod.declaredIn(ClassUtils.getUserClass(bean)).isEmpty()) {
             log.error(
                     "The @WarrenListener methods of the bean '{}' are never called, because it was created after the"

@@ -25,6 +25,7 @@ import org.springframework.amqp.core.BindingBuilder;
 import org.springframework.amqp.core.DirectExchange;
 import org.springframework.amqp.core.Queue;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.ListFactoryBean;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -34,6 +35,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -101,6 +103,16 @@ class ApplicationHabitsIT {
         @Bean
         Runnable hidden() {
             return new Hidden();
+        }
+    }
+
+    static class LazyFactory {
+        @Bean
+        @Lazy
+        ListFactoryBean names() {
+            var factory = new ListFactoryBean();
+            factory.setSourceList(List.of("Ada"));
+            return factory;
         }
     }
 
@@ -178,6 +190,13 @@ class ApplicationHabitsIT {
 
             application.getBean("hidden");
             assertThat(log).contains("methods of the bean 'hidden' are never called");
+        }
+    }
+
+    @Test
+    void a_lazy_factory_bean_can_be_created_after_the_start(TestDatabase database, TestVhost vhost) throws Exception {
+        try (var application = start(database, vhost, LazyFactory.class)) {
+            assertThat(application.getBean("names")).isEqualTo(List.of("Ada"));
         }
     }
 
