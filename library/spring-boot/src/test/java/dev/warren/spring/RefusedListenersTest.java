@@ -6,6 +6,8 @@ import com.rabbitmq.client.Channel;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +63,20 @@ class RefusedListenersTest {
         }
     }
 
+    static class ReturningEvents {
+        @WarrenListener
+        public Optional<List<InvoiceSent>> on(PaymentReceived payment) {
+            return Optional.empty();
+        }
+    }
+
+    static class Deferred {
+        @WarrenListener
+        public Supplier<String> on(PaymentReceived payment) {
+            return payment::toString;
+        }
+    }
+
     static class Unfinished {
         @WarrenListener
         public Stream<String> on(PaymentReceived payment) {
@@ -104,6 +120,8 @@ class RefusedListenersTest {
             Expression       | Expression.on       | Take the whole event
             Replying         | Replying.on         | WarrenTemplate
             ReturningAnEvent | ReturningAnEvent.on | WarrenTemplate
+            ReturningEvents  | ReturningEvents.on  | WarrenTemplate
+            Deferred         | Deferred.on         | Wait for it in the method
             Unfinished       | Unfinished.on       | Wait for it in the method
             Jakarta          | Jakarta.on          | transactional = false
             Mandatory        | Mandatory.on        | MANDATORY

@@ -11,6 +11,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public record Completion(Predicate<Class<?>> isReactive, Function<Object, Flow.P
     static boolean isUnfinishedWork(Class<?> type) {
         return type == Callable.class
                 || type == Runnable.class
+                || type == Supplier.class
                 || BaseStream.class.isAssignableFrom(type)
                 || REACTIVE_PACKAGES.stream().anyMatch(type.getName()::startsWith);
     }

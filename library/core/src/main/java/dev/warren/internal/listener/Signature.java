@@ -134,7 +134,7 @@ public final class Signature {
                     ("Warren cannot wait for the %s that it returns, so the event would count as"
                                     + " handled before the work is done. Wait for it in the method")
                             .formatted(type.getName()));
-        } else if (type.isAnnotationPresent(eventAnnotation) && !type.isAssignableFrom(raw(event))) {
+        } else if (holdsOtherEvent(result)) {
             throw new IllegalArgumentException(
                     "the %s that it returns would not be sent. Publish it with WarrenTemplate, and return void"
                             .formatted(type.getSimpleName()));
@@ -145,6 +145,17 @@ public final class Signature {
                     name,
                     type.getName());
         }
+    }
+
+    private boolean holdsOtherEvent(Type result) {
+        Class<?> type = raw(result);
+        if (type.isAnnotationPresent(eventAnnotation)) {
+            return !type.isAssignableFrom(raw(event));
+        }
+        return type.isArray()
+                ? holdsOtherEvent(type.componentType())
+                : result instanceof ParameterizedType generic
+                        && Stream.of(generic.getActualTypeArguments()).anyMatch(this::holdsOtherEvent);
     }
 
     private static Class<?> raw(Type type) {
