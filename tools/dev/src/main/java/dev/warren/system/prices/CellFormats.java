@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.format.CellFormat;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
@@ -54,12 +55,19 @@ final class CellFormats {
                     : number(Double.parseDouble(source.getRawValue()), format);
         }
         String text = source.getText();
-        return Cell.text(textFormat == null || text.isBlank() ? text : formatted(text, textFormat));
+        return textFormat == null || text.isBlank()
+                ? Cell.text(text)
+                : formatted(text, textFormat).map(Cell::text).orElseGet(() -> unsupported(textFormat));
+    }
+
+    /** It is an error only in a column that is read. */
+    private static Cell unsupported(String format) {
+        return new Cell(Type.ERROR, "a cell with the unsupported format " + format);
     }
 
     static boolean changesText(String format) {
         return format.lastIndexOf('@') > format.lastIndexOf(';')
-                && !formatted("text", format).strip().equals("text");
+                && !formatted("text", format).map(String::strip).equals(Optional.of("text"));
     }
 
     private static Cell date(LocalDateTime stored, String format) {
@@ -75,18 +83,24 @@ final class CellFormats {
             return new Cell(Type.NUMBER, digits);
         }
         // The formatter does not know General beside other text.
-        String shown = format.contains("General")
+        Optional<String> shown = format.contains("General")
                 ? formatted(digits, format.split(";", 2)[0].replace("General", "@"))
                 : formatted(value, format);
-        return new Cell(Type.NUMBER, Cell.text(shown).text(), digits);
+        return shown.map(it -> new Cell(Type.NUMBER, Cell.text(it).text(), digits))
+                .orElseGet(() -> unsupported(format));
     }
 
     /** The formatter knows only some forms of a currency, so each becomes quoted text. */
-    private static String formatted(Object value, String format) {
+    private static Optional<String> formatted(Object value, String format) {
         // It formats a text only by the fourth section.
         String sections = value instanceof String ? "0;0;0;" + format.substring(format.lastIndexOf(';') + 1) : format;
-        return CellFormat.getInstance(Locale.US, CURRENCY.matcher(sections).replaceAll("\"$1\""))
-                .apply(value)
-                .text;
+        try {
+            var formatter =
+                    CellFormat.getInstance(Locale.US, CURRENCY.matcher(sections).replaceAll("\"$1\""));
+            return Optional.of(formatter.apply(value).text);
+        } catch (RuntimeException unsupported) {
+            // The formatter accepts a format that it cannot parse, and then fails with exceptions of several types.
+            return Optional.empty();
+        }
     }
 }

@@ -145,6 +145,18 @@ class XlsxFileTest {
     }
 
     @Test
+    void an_unsupported_format_matters_only_in_a_column_that_is_read() throws IOException {
+        String japaneseEra = "[$-411]ggge\"年\"m\"月\"d\"日\";@";
+
+        assertThat(read(sheet -> {
+                    sheet.value(0, 5, "Introduced");
+                    number(sheet, 5, 45_000, japaneseEra);
+                }))
+                .hasSize(2);
+        assertRefused(sheet -> number(sheet, 3, 45_000, japaneseEra), "unsupported format");
+    }
+
+    @Test
     void a_cell_that_does_not_store_what_it_shows_is_refused() {
         assertRefused(sheet -> sheet.value(1, 2, 1.125), "line 2: amount must be");
         assertRefused(sheet -> date(sheet, 1, 2), "line 2: amount must be");
