@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.warren.internal.json.EventClassCheck;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class EventClassesTest {
     @Event("class.two.v1")
@@ -83,6 +89,61 @@ class EventClassesTest {
     void a_class_that_would_be_sent_without_its_fields_is_refused() {
         assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class)::checkEventClasses)
                 .hasMessageContainingAll("WithoutGetters would be sent as {}", "Add getters");
+    }
+
+    @Test
+    void a_class_that_would_be_read_without_its_fields_is_refused() {
+        assertThatThrownBy(consuming(WithoutGetters.class)::checkEventClasses)
+                .hasMessageContainingAll("WithoutGetters cannot be read", "none of its fields", "Add getters");
+    }
+
+    @Event("class.fluent.v1")
+    static final class PartlyFluent {
+        public String id;
+        private String text;
+
+        @JsonIgnore
+        private int hash;
+
+        String text() {
+            return text + hash;
+        }
+    }
+
+    @Event("class.prefixed.v1")
+    static final class Prefixed {
+        private String myId;
+
+        public String getId() {
+            return myId;
+        }
+
+        public void setId(String id) {
+            myId = id;
+        }
+    }
+
+    @Event("class.holder.v1")
+    record Holder(PartlyFluent content, Prefixed other) {}
+
+    @Test
+    void a_field_that_jackson_does_not_see_is_named_at_any_depth() {
+        var logged = new ListAppender<ILoggingEvent>();
+        var logger = (Logger) LoggerFactory.getLogger(EventClassCheck.class);
+        logged.start();
+        logger.addAppender(logged);
+        try {
+            consuming(Holder.class).publishes(Holder.class, Prefixed.class).checkEventClasses();
+        } finally {
+            logger.detachAppender(logged);
+        }
+
+        assertThat(logged.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(it -> it.contains("Holder"))
+                .satisfiesExactly(
+                        it -> assertThat(it).contains("is read without the fields [text] of PartlyFluent"),
+                        it -> assertThat(it).contains("is sent without the fields [text] of PartlyFluent"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.warren.internal.json.EventClass;
 import dev.warren.internal.json.Jackson2Codec;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,9 +56,13 @@ final class BothJacksonsCodec implements CheckedCodec {
         return need(event) == Need.NONE ? two : three.get();
     }
 
+    private CheckedCodec writer(Type event) {
+        return need(event) == Need.ANNOTATIONS ? three.get() : two;
+    }
+
     @Override
     public byte[] write(Object event) throws IOException {
-        return (need(event.getClass()) == Need.ANNOTATIONS ? three.get() : two).write(event);
+        return writer(event.getClass()).write(event);
     }
 
     @Override
@@ -108,8 +113,13 @@ final class BothJacksonsCodec implements CheckedCodec {
     }
 
     @Override
-    public boolean hidesAllFields(Class<?> event) {
-        return need(event) != Need.ANNOTATIONS && two.hidesAllFields(event);
+    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        return writer(event).unwrittenFields(event, type);
+    }
+
+    @Override
+    public List<String> unreadFields(Class<?> event, Class<?> type) {
+        return reader(event).unreadFields(event, type);
     }
 
     @Override

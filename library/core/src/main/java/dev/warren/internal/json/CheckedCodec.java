@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -18,9 +19,14 @@ public interface CheckedCodec {
     /** Returns the major version of Jackson that converts an event class. */
     int jacksonVersion(Class<?> event);
 
-    /** Returns whether no field of a class would reach its JSON. */
-    default boolean hidesAllFields(Class<?> event) {
-        return false;
+    /** Returns the fields of the event class, or of a part of it, that are known not to reach its JSON. */
+    default List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        return List.of();
+    }
+
+    /** Returns the fields of the event class, or of a part of it, that are known not to be set from its JSON. */
+    default List<String> unreadFields(Class<?> event, Class<?> type) {
+        return List.of();
     }
 
     /** Returns why no instance of a type can be created, where the type is the event class or part of it. */

@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.slf4j.Logger;
@@ -35,6 +36,8 @@ public final class EventClassCheck {
             Make it a record, or give it a constructor without parameters or with @JsonCreator. With Lombok, add \
             @Jacksonized @Builder; with Kotlin, add jackson-module-kotlin""";
 
+    private static final String SHOW = "Add getters or @JsonProperty";
+
     private EventClassCheck() {}
 
     /**
@@ -46,6 +49,10 @@ public final class EventClassCheck {
         var shape = new EventClass(type);
         ignoredAnnotations(codec, event, shape).findFirst().ifPresent(it -> refuse(event, it));
         codec.cannotCreate(event, event).ifPresent(reason -> refuse(event, reason + ". " + CREATE));
+        if (isEveryField(event, codec.unreadFields(event, event))) {
+            refuse(event, "Jackson sees none of its fields. " + SHOW);
+        }
+        warnOfHiddenFields(event, shape, "read", part -> codec.unreadFields(event, part));
         // Only a warning, because the field may always be null. Otherwise its events become dead letters.
         shape.parts().stream()
                 .filter(part -> !part.equals(event))
@@ -72,10 +79,32 @@ public final class EventClassCheck {
 
     /** @throws IllegalArgumentException if the event would be sent without its content */
     public static void requireContent(CheckedCodec codec, Class<?> event) {
-        if (codec.hidesAllFields(event)) {
+        if (isEveryField(event, codec.unwrittenFields(event, event))) {
             throw new IllegalArgumentException(
-                    "The event class %s would be sent as {}, because Jackson sees none of its fields. Add getters, or make it a record"
-                            .formatted(event.getName()));
+                    "The event class %s would be sent as {}, because Jackson sees none of its fields. %s"
+                            .formatted(event.getName(), SHOW));
+        }
+        warnOfHiddenFields(event, new EventClass(event), "sent", part -> codec.unwrittenFields(event, part));
+    }
+
+    private static boolean isEveryField(Class<?> event, List<String> fields) {
+        return !fields.isEmpty() && fields.size() == EventClass.fields(event).count();
+    }
+
+    /** Only warns, because a field may be meant to stay out of the message. */
+    private static void warnOfHiddenFields(
+            Class<?> event, EventClass shape, String verb, Function<Class<?>, List<String>> hiddenFields) {
+        for (Class<?> part : shape.parts()) {
+            List<String> fields = hiddenFields.apply(part);
+            if (!fields.isEmpty()) {
+                log.warn(
+                        "{} is {} without the fields {} of {}, which Jackson does not see. {}, or mark them with @JsonIgnore",
+                        event,
+                        verb,
+                        fields,
+                        part.getSimpleName(),
+                        SHOW);
+            }
         }
     }
 

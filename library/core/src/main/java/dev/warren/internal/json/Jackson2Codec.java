@@ -6,10 +6,13 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
@@ -20,10 +23,13 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.warren.messaging.encoding.ZoneIds;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -74,16 +80,53 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
     }
 
     @Override
-    public boolean hidesAllFields(Class<?> event) {
+    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
         try {
-            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(event);
-            return EventClass.fields(event).findAny().isPresent()
-                    && !Modifier.isAbstract(event.getModifiers())
-                    && (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)
-                    && !serializer.properties().hasNext();
+            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+            var description = mapper.getSerializationConfig().introspect(mapper.constructType(type));
+            return (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)
+                            && description.findAnyGetter() == null
+                    ? withoutProperty(description, EventClass.fields(type))
+                    : List.of();
         } catch (JsonProcessingException reportedWhenAnEventIsWritten) {
-            return false;
+            return List.of();
         }
+    }
+
+    @Override
+    public List<String> unreadFields(Class<?> event, Class<?> type) {
+        var config = mapper.getDeserializationConfig();
+        var javaType = mapper.constructType(type);
+        try {
+            var deserializer = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                    .createDummyInstance(config)
+                    .findRootValueDeserializer(javaType);
+            var description = config.introspect(javaType);
+            // A creator can set any field, and a class sets its final fields itself.
+            return deserializer instanceof BeanDeserializer bean
+                            && bean.getValueInstantiator().canCreateUsingDefault()
+                            && !bean.getValueInstantiator().canCreateUsingDelegate()
+                            && !bean.getValueInstantiator().canCreateFromString()
+                            && description.findAnySetterAccessor() == null
+                    ? withoutProperty(
+                            description, EventClass.fields(type).filter(it -> !Modifier.isFinal(it.getModifiers())))
+                    : List.of();
+        } catch (JsonProcessingException reportedByCannotCreate) {
+            return List.of();
+        }
+    }
+
+    /** Returns none if a property has no field of its name, because it may stand for any of the fields. */
+    private static List<String> withoutProperty(BeanDescription description, Stream<Field> fields) {
+        Class<?> type = description.getBeanClass();
+        var known = new HashSet<String>();
+        description.findProperties().forEach(it -> known.add(it.getInternalName()));
+        if (Modifier.isAbstract(type.getModifiers())
+                || !EventClass.fields(type).map(Field::getName).toList().containsAll(known)) {
+            return List.of();
+        }
+        known.addAll(description.getIgnoredPropertyNames());
+        return fields.map(Field::getName).filter(it -> !known.contains(it)).toList();
     }
 
     /** See {@link EventClass#alias}. */
