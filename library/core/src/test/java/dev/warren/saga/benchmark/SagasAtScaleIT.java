@@ -69,7 +69,7 @@ class SagasAtScaleIT {
             storeSamples(warren);
             time("start and stop with three instances", 7, this::restart);
             for (int oneIn : List.of(1, 100)) {
-                execute("truncate warren_sagas");
+                execute("truncate warren_sagas cascade");
                 Sql.transact(database, it -> Sql.update(it, COPY, STORED, oneIn));
                 System.out.printf("%s instances, of which %s wait%n", STORED, STORED / oneIn);
                 time("waiting list and first page, before vacuum", 7, () -> firstPage(warren.sagas()));

@@ -1,11 +1,13 @@
 package dev.warren.contest;
 
 import dev.warren.contest.WarrenStarterConsumer.OrderPlaced;
+import dev.warren.spring.WarrenCustomizer;
 import dev.warren.spring.WarrenTemplate;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -28,6 +30,12 @@ class WithWarrenStarter implements Contestant {
                 .profiles("publishing")
                 .run()
                 .getBean(Contestant.class));
+    }
+
+    /** A scan would also find the consumer's ordered event, which has the same name. */
+    @Bean
+    static WarrenCustomizer events() {
+        return service -> service.publishes(OrderPlaced.class);
     }
 
     @Override
