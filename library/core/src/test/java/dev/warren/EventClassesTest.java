@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -89,6 +90,29 @@ class EventClassesTest {
     void a_class_that_would_be_sent_without_its_fields_is_refused() {
         assertThatThrownBy(Warren.service("class").publishes(WithoutGetters.class)::checkEventClasses)
                 .hasMessageContainingAll("WithoutGetters would be sent as {}", "Add getters");
+    }
+
+    @Event("class.setters.v1")
+    static final class OnlySetters {
+        @SuppressWarnings("unused") // that is its mistake
+        private String id;
+
+        public void setId(String id) {
+            this.id = id;
+        }
+    }
+
+    @Event("class.ignored.v1")
+    @JsonIgnoreProperties("id")
+    static final class AllIgnored {
+        public String id;
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OnlySetters.class, AllIgnored.class})
+    void a_class_whose_properties_are_not_written_is_refused(Class<?> event) {
+        assertThatThrownBy(Warren.service("class").publishes(event)::checkEventClasses)
+                .hasMessageContaining("would be sent as {}");
     }
 
     @Test

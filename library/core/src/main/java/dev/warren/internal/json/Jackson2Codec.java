@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.ser.BeanSerializer;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
@@ -29,6 +30,7 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +85,17 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
     public List<String> unwrittenFields(Class<?> event, Class<?> type) {
         try {
             var serializer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+            if (Modifier.isAbstract(type.getModifiers())
+                    || !(serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)) {
+                return List.of();
+            }
             var description = mapper.getSerializationConfig().introspect(mapper.constructType(type));
-            return (serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)
-                            && description.findAnyGetter() == null
-                    ? withoutProperty(description, EventClass.fields(type))
-                    : List.of();
+            if (description.findAnyGetter() != null) {
+                return List.of();
+            }
+            return serializer.properties().hasNext()
+                    ? withoutProperty(description, BeanPropertyDefinition::couldSerialize, EventClass.fields(type))
+                    : EventClass.fields(type).map(Field::getName).toList();
         } catch (JsonProcessingException reportedWhenAnEventIsWritten) {
             return List.of();
         }
@@ -109,7 +117,9 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
                             && !bean.getValueInstantiator().canCreateFromString()
                             && description.findAnySetterAccessor() == null
                     ? withoutProperty(
-                            description, EventClass.fields(type).filter(it -> !Modifier.isFinal(it.getModifiers())))
+                            description,
+                            property -> true,
+                            EventClass.fields(type).filter(it -> !Modifier.isFinal(it.getModifiers())))
                     : List.of();
         } catch (JsonProcessingException reportedByCannotCreate) {
             return List.of();
@@ -117,12 +127,12 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
     }
 
     /** Returns none if a property has no field of its name, because it may stand for any of the fields. */
-    private static List<String> withoutProperty(BeanDescription description, Stream<Field> fields) {
+    private static List<String> withoutProperty(
+            BeanDescription description, Predicate<BeanPropertyDefinition> isUsed, Stream<Field> fields) {
         Class<?> type = description.getBeanClass();
         var known = new HashSet<String>();
-        description.findProperties().forEach(it -> known.add(it.getInternalName()));
-        if (Modifier.isAbstract(type.getModifiers())
-                || !EventClass.fields(type).map(Field::getName).toList().containsAll(known)) {
+        description.findProperties().stream().filter(isUsed).forEach(it -> known.add(it.getInternalName()));
+        if (!EventClass.fields(type).map(Field::getName).toList().containsAll(known)) {
             return List.of();
         }
         known.addAll(description.getIgnoredPropertyNames());
