@@ -7,6 +7,8 @@ import {link} from "./console/shell.js";
 import {SERVICES} from "./journey.js";
 
 const MAX_INDENT = 12;
+/** The share of the time axis after which a label would not fit on a phone. */
+const LAST_LABEL = 0.85;
 
 export const traceView = (context, id) => ({
   title: "Trace",
@@ -40,7 +42,7 @@ export function waterfall({spans, missing}) {
       h("p", {class: "muted"}, `${plural(spans.length, "span")} in ${duration(length)}. A gap is time that a message spent in a queue.`),
       h("p", {class: "keys"}, services.filter((name) => rows.some((it) => it.service === name)).map((name) => h("span", {class: `key ${colour(name)}`}, name)))),
     h("div", {class: "span axis", "aria-hidden": "true"},
-      h("div", {class: "track"}, marks.filter((it) => it < length * 0.92).map((it) => h("span", {style: `left: ${percent(it)}`}, it === 0 ? "0" : duration(it))))),
+      h("div", {class: "track"}, marks.filter((it) => it < length * LAST_LABEL).map((it) => h("span", {style: `left: ${percent(it)}`}, it === 0 ? "0" : duration(it))))),
     h("ol", {"aria-label": "Spans"}, rows.map((span) => h("li", {class: `span ${span.isError ? "bad" : ""} ${colour(span.service)}`},
       h("div", {class: "key", style: `--depth: ${Math.min(span.depth, MAX_INDENT)}`, title: `${span.service}: ${span.name}`},
         h("span", null, shortName(span), h("span", {class: "hidden"}, ` in ${span.service}, after ${duration(span.at - start)}`), remarks(span))),

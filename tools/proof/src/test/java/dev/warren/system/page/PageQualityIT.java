@@ -54,6 +54,27 @@ class PageQualityIT {
     }
 
     @Test
+    void a_trace_fits_a_phone_however_close_its_end_is_to_the_last_label_of_the_time_axis(Rig system) {
+        try (var visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop())) {
+            visit.page().setViewportSize(390, 844);
+            for (int millis : List.of(437, 455, 499, 501, 751, 870, 999)) {
+                String id = "%032d".formatted(millis);
+                var trace = new Route.FulfillOptions()
+                        .setContentType("application/json")
+                        .setBody("""
+                                {"missing": [], "spans": [{"spanId": "1", "service": "order-service", "name": "POST /orders",
+                                 "startedAt": "2026-01-01T00:00:00Z", "micros": %d000}]}""".formatted(millis));
+                visit.page().route("**/traces/" + id, route -> route.fulfill(trace));
+
+                visit.open("#/traces/" + id);
+
+                visit.sees("1 span in " + millis + " ms");
+                visit.isAccessible();
+            }
+        }
+    }
+
+    @Test
     void with_more_orders_than_it_can_draw_the_map_animates_some_and_counts_all(Rig system) throws Exception {
         try (var visit = Chromium.visit(system.service("order-service"), new NewContextOptions())) {
             visit.sees("connection", "Connected");
