@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -34,6 +36,7 @@ public abstract class Outgoing {
     private final AtomicLong large = new AtomicLong();
     private final AtomicLong small = new AtomicLong();
     private final LinkedBlockingDeque<Message> waiting = new LinkedBlockingDeque<>();
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private final ConcurrentLinkedQueue<UUID> confirmed = new ConcurrentLinkedQueue<>();
     private final Map<UUID, Duration> postponed = new ConcurrentHashMap<>();
     private final Map<UUID, String> unpublishable = new ConcurrentHashMap<>();
@@ -74,7 +77,7 @@ public abstract class Outgoing {
     public void offer(List<Message> messages) {
         for (Message message : messages) {
             if (held.size() >= capacity) {
-                return;
+                break;
             }
             int size = MessageSize.of(message.properties(), message.body());
             if (bytes(size).get() + size <= room && held.putIfAbsent(message.id(), size) == null) {
@@ -82,6 +85,15 @@ public abstract class Outgoing {
                 waiting.addLast(message);
             }
         }
+        // Only now, so that the messages of one transaction leave in one write.
+        if (!waiting.isEmpty()) {
+            wake();
+        }
+    }
+
+    /** Ends the current or the next wait in {@link #next}. */
+    void wake() {
+        wakeUps.offer(true);
     }
 
     private AtomicLong bytes(int size) {
@@ -92,9 +104,10 @@ public abstract class Outgoing {
         return !waiting.isEmpty();
     }
 
-    /** The next message to publish, or null if none comes in time. */
+    /** The next message to publish, or null if none has come by the end of the wait. */
     protected @Nullable Message next(long millis) throws InterruptedException {
-        return waiting.pollFirst(millis, TimeUnit.MILLISECONDS);
+        wakeUps.poll(waiting.isEmpty() ? millis : 0, TimeUnit.MILLISECONDS);
+        return waiting.pollFirst();
     }
 
     /** These were taken but not published for good: they come first again, in their order. */

@@ -53,6 +53,9 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
     private static final Duration TICK = Duration.ofMillis(100);
 
+    /** Messages, closed channels and the shutdown end this wait early, so it only limits how late a timeout is noticed. */
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
     private static final Duration LAST_CONFIRMS = Duration.ofSeconds(1);
 
     /** A channel that lived for less counts as a failed attempt. */
@@ -216,6 +219,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     private Lane open(Connection connection, int window) throws IOException {
         Channel channel = Link.channel(connection);
         var flight = new Flight(window, refusals);
+        channel.addShutdownListener(reason -> wake());
         channel.confirmSelect();
         channel.addConfirmListener(flight);
         channel.addReturnListener(back -> {
@@ -234,7 +238,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
         }
         check();
         refusals.expire();
-        Message message = next(TICK.toMillis());
+        Message message = next(IDLE_TICK.toMillis());
         if (message == null) {
             doubtful = 0;
         } else if (!admit(message)) {
@@ -347,6 +351,7 @@ public final class Relay extends Outgoing implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         closing.complete("the service stops");
+        wake();
         if (link.trouble() != null) {
             link.close();
         }
