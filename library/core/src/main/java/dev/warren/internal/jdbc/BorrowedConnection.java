@@ -154,6 +154,15 @@ public final class BorrowedConnection implements AutoCloseable {
                 && Driver.sendsStatementsUnchanged(transaction);
     }
 
+    /** Returns whether the transaction has not begun, and {@link Driver#executeWithOwnBegin} begins it as the driver would. */
+    public static boolean mayBeginInStatement(Connection transaction) throws SQLException {
+        return transaction instanceof Watched it
+                && isIdle(it.owner().pooled)
+                && Driver.isDirect(it.owner().pooled)
+                && mayCommitInStatement(transaction)
+                && !transaction.isReadOnly();
+    }
+
     /** Commits, unless the caller's code has already done so by turning auto-commit on. */
     public void commit() throws SQLException {
         if (!pooled.getAutoCommit()) {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.lang.reflect.Field;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -76,6 +77,25 @@ public final class Driver {
         return connection.isWrapperFor(PGConnection.class)
                 && connection.unwrap(PGConnection.class).getAutosave() == AutoSave.NEVER
                 && !connection.isWrapperFor(PreparesTransactions.class);
+    }
+
+    /** Returns whether every call reaches the driver as it is. Other wrappers may add statements of their own. */
+    static boolean isDirect(Connection connection) throws SQLException {
+        boolean isHikari = connection.getClass().getName().equals("com.zaxxer.hikari.pool.HikariProxyConnection");
+        return (isHikari ? connection.unwrap(Connection.class) : connection) instanceof PgConnection;
+    }
+
+    /** Executes statements of which the first is {@code begin}, and keeps the driver from sending its own. */
+    public static void executeWithOwnBegin(PreparedStatement statements) throws SQLException {
+        var driver = statements.getConnection().unwrap(PgConnection.class);
+        driver.setAutoCommit(true);
+        try {
+            statements.execute();
+        } finally {
+            if (!driver.isClosed()) {
+                driver.setAutoCommit(false);
+            }
+        }
     }
 
     /** Runs statements in one transaction on a connection in auto-commit mode, and leaves it in that mode. */

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.internal.jdbc.Driver;
 import dev.warren.internal.jdbc.TableMarkers;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -76,6 +77,11 @@ public final class Pipeline {
     }
 
     private void send(boolean readResults) throws SQLException {
+        // The server answers the driver's BEGIN separately, which costs both sides a system call and a context switch.
+        boolean begins = BorrowedConnection.mayBeginInStatement(target);
+        if (begins) {
+            waiting.addFirst(new Call<>("begin", null, new Object[0]));
+        }
         var calls = List.copyOf(waiting);
         waiting.clear();
         // On a line of its own, so that a comment at the end of a statement cannot hide the semicolon.
@@ -84,7 +90,11 @@ public final class Pipeline {
             Sql.bind(
                     statement,
                     calls.stream().flatMap(it -> Arrays.stream(it.values)).toArray());
-            statement.execute();
+            if (begins) {
+                Driver.executeWithOwnBegin(statement);
+            } else {
+                statement.execute();
+            }
             for (var call : readResults ? calls : List.<Call<?>>of()) {
                 call.read(statement);
                 statement.getMoreResults();
