@@ -2,8 +2,8 @@ package dev.warren.system.bench;
 
 /** A row of the consuming contest. Warren's starter has a listener for each combination of concurrency and batch size. */
 enum ConsumingScenario {
-    ONE_THREAD("one insert", 1, 3_000),
-    FOUR_THREADS("one insert", 4, 6_000),
+    ONE_THREAD("one insert", 1, 10_000),
+    FOUR_THREADS("one insert", 4, 15_000),
     BATCHING("one insert, batches", 4, 20_000),
     DISTANT_DATABASE("one insert, 1 ms DB latency", 4, 3_000),
     SLOW_HANDLER("waits 20 ms", 32, 9_600),
@@ -24,7 +24,7 @@ enum ConsumingScenario {
     }
 
     int messages(boolean shortRun) {
-        return Math.max(MINIMUM_PER_THREAD * concurrency, shortRun ? messages / 5 : messages);
+        return Math.max(MINIMUM_PER_THREAD * concurrency, shortRun ? messages / 10 : messages);
     }
 
     /** Warren leaves a fifth of the pool to the application, so 32 handlers need more than 32 connections. */
