@@ -58,12 +58,12 @@ class PageQualityIT {
         try (var visit = Chromium.visit(system.service("order-service"), Chromium.calmDesktop())) {
             visit.page().setViewportSize(390, 844);
             for (int millis : List.of(437, 455, 499, 501, 751, 870, 999)) {
-                String id = "%032d".formatted(millis);
+                String id = "a".repeat(29) + millis;
                 var trace = new Route.FulfillOptions()
                         .setContentType("application/json")
                         .setBody("""
                                 {"missing": [], "spans": [{"spanId": "1", "service": "order-service", "name": "POST /orders",
-                                 "startedAt": "2026-01-01T00:00:00Z", "micros": %d000}]}""".formatted(millis));
+                                 "startedAt": "2026-01-01T00:00:00Z", "micros": %s000}]}""".formatted(millis));
                 visit.page().route("**/traces/" + id, route -> route.fulfill(trace));
 
                 visit.open("#/traces/" + id);
