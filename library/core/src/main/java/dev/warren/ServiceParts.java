@@ -110,7 +110,10 @@ final class ServiceParts {
         void run() throws SQLException, InterruptedException;
     }
 
-    /** The consumers are starting by now, and may briefly hold every connection that the database allows. */
+    /**
+     * Repeats a step that got no working connection. The consumers are starting by now, and may briefly hold every
+     * connection that the database allows. A pool may also hand out one that the server has closed for being idle.
+     */
     private static void whenConnectionIsFree(Duration timeout, Step step) throws SQLException, InterruptedException {
         long began = System.nanoTime();
         var backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
@@ -119,8 +122,11 @@ final class ServiceParts {
                 step.run();
                 return;
             } catch (SQLException e) {
-                if (Failures.sqlState(e).filter(TOO_MANY_CONNECTIONS::equals).isEmpty()
-                        || System.nanoTime() - began > timeout.toNanos()) {
+                boolean mayPass = Failures.isLostConnection(e)
+                        || Failures.sqlState(e)
+                                .filter(TOO_MANY_CONNECTIONS::equals)
+                                .isPresent();
+                if (!mayPass || System.nanoTime() - began > timeout.toNanos()) {
                     throw e;
                 }
                 Thread.sleep(backoff.next());

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class StartWithoutFreeConnectionIT {
@@ -18,8 +19,13 @@ class StartWithoutFreeConnectionIT {
 
     StartWithoutFreeConnectionIT() throws SQLException {}
 
-    @Test
-    void the_start_waits_until_the_database_accepts_another_connection() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "53300, too many connections for database",
+        "57P05, terminating connection due to idle-session timeout",
+        "08006, An I/O error occurred while sending to the backend"
+    })
+    void the_start_waits_until_it_gets_a_working_connection(String state, String message) throws Exception {
         Thread starting = Thread.currentThread();
         var refusals = new AtomicInteger(2);
         var pool = (DataSource) Proxy.newProxyInstance(
@@ -27,7 +33,7 @@ class StartWithoutFreeConnectionIT {
                     if (method.getName().equals("getConnection")
                             && Thread.currentThread().equals(starting)
                             && refusals.getAndDecrement() > 0) {
-                        throw new SQLException("FATAL: too many connections for database", "53300");
+                        throw new SQLException(message, state);
                     }
                     return method.invoke(workshop.database, arguments);
                 });
