@@ -79,7 +79,7 @@ public final class Driver {
                 && !connection.isWrapperFor(PreparesTransactions.class);
     }
 
-    /** Returns whether every call reaches the driver as it is. Other wrappers may add statements of their own. */
+    /** Returns whether at most HikariCP wraps the connection. Other wrappers may execute additional statements. */
     static boolean isDirect(Connection connection) throws SQLException {
         boolean isHikari = connection.getClass().getName().equals("com.zaxxer.hikari.pool.HikariProxyConnection");
         return (isHikari ? connection.unwrap(Connection.class) : connection) instanceof PgConnection;
