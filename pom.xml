@@ -887,9 +887,6 @@
                                     <exclude>dev.warren.internal</exclude>
                                     <!-- Members of a package-private interface: public in the class file, but unreachable from outside. -->
                                     <exclude>dev.warren.messaging.batch.Arrival$*</exclude>
-                                    <!-- New annotation elements with defaults, which are compatible but are reported as abstract methods. -->
-                                    <exclude>dev.warren.*.WarrenListener#rateLimit()</exclude>
-                                    <exclude>dev.warren.*.WarrenListener#circuitBreaker()</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

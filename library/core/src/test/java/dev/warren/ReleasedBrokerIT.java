@@ -1,5 +1,6 @@
 package dev.warren;
 
+import static dev.warren.ReleasedLibrary.FORMAT_5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,13 +22,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker that the released library has set up keeps working, and can be brought up to date as the manual says. */
 @Tag("slow")
 class ReleasedBrokerIT {
     private static final List<String> RETRY_QUEUES =
             List.of("depot.events.retry.1s", "depot.events.retry.10s", "depot.events.retry.60s");
+
+    /** Format 5 has these for the whole virtual host. Later formats have one policy for each queue. */
+    private static final List<String> SHARED_POLICIES = List.of("requests", "events", "journal");
 
     private final TestVhost vhost = TestBroker.freshVhost();
     private final TestDatabase tables = TestDatabase.fresh();
@@ -47,11 +51,12 @@ class ReleasedBrokerIT {
         vhost.close();
     }
 
-    @ParameterizedTest(name = "imported: {0}")
-    @ValueSource(booleans = {true, false})
-    void both_releases_run_together_before_and_after_the_policies_are_replaced(boolean imported) throws Exception {
-        String uri = imported ? importReleasedDefinitions() : vhost.amqpUri().toString();
-        Process released = ReleasedDepot.start(tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+    @ParameterizedTest(name = "{0}, imported: {1}")
+    @CsvSource({"FORMAT_5, true", "FORMAT_5, false", "FORMAT_6, true", "FORMAT_6, false"})
+    void both_releases_run_together_before_and_after_the_policies_are_replaced(
+            ReleasedLibrary release, boolean imported) throws Exception {
+        String uri = imported ? importDefinitionsOf(release) : vhost.amqpUri().toString();
+        Process released = ReleasedDepot.start(release, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
         try {
             awaitDone(1);
             try (var warren = start(uri)) {
@@ -59,8 +64,8 @@ class ReleasedBrokerIT {
                 awaitDone(11);
 
                 broker.importDefinitions(service().definitions(vhost.name()));
-                if (imported) {
-                    List.of("requests", "events", "journal").forEach(it -> broker.delete("policies", it));
+                if (imported && release == FORMAT_5) {
+                    SHARED_POLICIES.forEach(it -> broker.delete("policies", it));
                 }
                 publish(warren, "after", 10);
                 awaitDone(21);
@@ -84,7 +89,7 @@ class ReleasedBrokerIT {
 
     @Test
     void retries_continue_when_the_policy_of_a_retry_queue_has_lost_and_the_queues_can_be_recreated() throws Exception {
-        String uri = importReleasedDefinitions();
+        String uri = importDefinitionsOf(FORMAT_5);
         broker.policy("provider", ".*", Map.of("message-ttl", 3_600_000, "dead-letter-exchange", "amq.fanout"));
         try (var warren = start(uri)) {
             publish(warren, "stuck", 5);
@@ -109,7 +114,7 @@ class ReleasedBrokerIT {
 
     @Test
     void a_postponed_message_that_states_no_time_is_also_moved_out_of_such_a_queue() throws Exception {
-        String uri = importReleasedDefinitions();
+        String uri = importDefinitionsOf(FORMAT_5);
         broker.policy("provider", ".*", Map.of("max-length", 1_000));
         try (var warren = start(uri)) {
             var channel = broker.channel();
@@ -123,10 +128,11 @@ class ReleasedBrokerIT {
         }
     }
 
-    private String importReleasedDefinitions() throws Exception {
-        String definitions = ReleasedDepot.definitions(vhost.name());
+    private String importDefinitionsOf(ReleasedLibrary release) throws Exception {
+        String definitions = ReleasedDepot.definitions(release, vhost.name());
         broker.importDefinitions(definitions);
-        assertThat(broker.names("policies")).contains("requests", "events", "journal");
+        assertThat(broker.names("policies"))
+                .containsAll(release == FORMAT_5 ? SHARED_POLICIES : List.of("depot.events"));
         assertThat(vhost.admin().get("users").findValuesAsText("name")).doesNotContain("depot");
         return broker.grant(definitions);
     }

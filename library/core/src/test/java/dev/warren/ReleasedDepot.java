@@ -1,19 +1,14 @@
 package dev.warren;
 
-import dev.warren.local.Jvm;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Request;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.EnumMap;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -25,7 +20,7 @@ final class ReleasedDepot {
     static final String TABLES = "create table attempts (name text, release text); create table done (name text)";
     static final Request<Crate, Crate> ECHO = new Request<>("depot.echo.v1", Crate.class, Crate.class);
 
-    private static String definitions;
+    private static final Map<ReleasedLibrary, String> DEFINITIONS = new EnumMap<>(ReleasedLibrary.class);
 
     @Event("depot.crate.v1")
     record Crate(String name) {}
@@ -53,22 +48,16 @@ final class ReleasedDepot {
     }
 
     /** Returns the definitions that the released library generates. */
-    static synchronized String definitions(String vhost) throws Exception {
-        if (definitions == null) {
-            definitions = new String(start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    static synchronized String definitions(ReleasedLibrary release, String vhost) throws Exception {
+        if (!DEFINITIONS.containsKey(release)) {
+            DEFINITIONS.put(
+                    release, new String(start(release).getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         }
-        return definitions.replace("VHOST", vhost);
+        return DEFINITIONS.get(release).replace("VHOST", vhost);
     }
 
-    static Process start(String... arguments) throws Exception {
-        var current = Path.of(
-                Warren.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).equals(current) ? "src/released/api.jar" : entry)
-                .collect(Collectors.joining(File.pathSeparator));
-        var command = new ArrayList<>(Jvm.brief("-cp", classPath, ReleasedDepot.class.getName()));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
+    static Process start(ReleasedLibrary release, String... arguments) throws Exception {
+        return release.program(ReleasedDepot.class, arguments)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(arguments.length == 0 ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.DISCARD)
                 .start();

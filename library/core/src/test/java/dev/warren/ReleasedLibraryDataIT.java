@@ -3,27 +3,22 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Jvm;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What each released library has left in a database is continued by this one. */
 @Tag("slow")
@@ -31,9 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedLibraryDataIT {
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/test/resources/released/2/warren-messaging.jar", "src/released/api.jar"})
+    @EnumSource
     void a_delayed_event_a_held_event_and_a_dead_letter_are_handled_once(
-            String release, TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
+            ReleasedLibrary release, TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
         DataSource database = tables.pool();
         String broker = vhost.amqpUri().toString();
         Sql.transact(database, it -> Sql.update(it, """
@@ -67,21 +62,14 @@ class ReleasedLibraryDataIT {
         }
     }
 
-    private static void runReleased(String release, Path output, String... arguments) throws Exception {
-        var current = Path.of(
-                Warren.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).equals(current) ? release : entry)
-                .collect(Collectors.joining(File.pathSeparator));
-        var command = new ArrayList<>(Jvm.brief("-cp", classPath, ReleasedShop.class.getName()));
-        command.addAll(List.of(arguments));
-        int exitCode = new ProcessBuilder(command)
+    private static void runReleased(ReleasedLibrary release, Path output, String... arguments) throws Exception {
+        int exitCode = release.program(ReleasedShop.class, arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start()
                 .waitFor();
         assertThat(exitCode).as(Files.readString(output)).isZero();
-        assertThat(output).content().contains(release);
+        assertThat(output).content().contains(release.jar());
     }
 
     private static List<String> texts(DataSource database, String query) throws SQLException {

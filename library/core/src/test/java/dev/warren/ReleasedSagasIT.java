@@ -13,10 +13,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.saga.Effect;
 import dev.warren.saga.SagaDefinition;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -31,7 +28,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @WithBrokerAndDatabase
 class ReleasedSagasIT {
-    private static final Path DUMP = Path.of("src/test/resources/released/5/trips.sql");
 
     record Trip(String id, long cents, @Nullable String room) {}
 
@@ -90,7 +86,7 @@ class ReleasedSagasIT {
     @Test
     void stored_sagas_dead_letters_and_held_and_delayed_events_are_continued_once(TestDatabase tables, TestVhost vhost)
             throws Exception {
-        restore(tables);
+        ReleasedLibrary.FORMAT_5.restore("trips.sql", tables);
         DataSource database = tables.pool();
         try (var pool = (AutoCloseable) database;
                 var warren = trips(database).broker(vhost.amqpUri().toString()).start()) {
@@ -127,14 +123,6 @@ class ReleasedSagasIT {
                     update outbox set claimed_at = now() - interval '1 day' where id::text in (select id from reminder)"""));
             await().untilAsserted(() ->
                     assertThat(texts(database, "select name from done")).containsOnlyOnce("mail later null"));
-        }
-    }
-
-    /** Not through the pool, because the dump changes the session's search path. */
-    private static void restore(TestDatabase tables) throws Exception {
-        try (var session = DriverManager.getConnection(tables.jdbcUrl(), tables.owner(), tables.password());
-                var statement = session.createStatement()) {
-            statement.execute(Files.readString(DUMP));
         }
     }
 

@@ -1,0 +1,55 @@
+package dev.warren;
+
+import dev.warren.local.Jvm;
+import dev.warren.local.TestDatabase;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The releases of this module, named after the format of their data. */
+enum ReleasedLibrary {
+    FORMAT_2(2),
+    FORMAT_5(5),
+    FORMAT_6(6);
+
+    private final Path folder;
+
+    ReleasedLibrary(int format) {
+        folder = Path.of("src/test/resources/released/" + format);
+    }
+
+    /** The jar of the latest release is the one that japicmp compares with. */
+    String jar() {
+        return this == List.of(values()).getLast()
+                ? "src/released/api.jar"
+                : folder.resolve("warren-messaging.jar").toString();
+    }
+
+    /** Prepares a process that runs a test class with this release in place of the current code. */
+    ProcessBuilder program(Class<?> main, String... arguments) throws URISyntaxException {
+        var current = Path.of(
+                Warren.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).equals(current) ? jar() : entry)
+                .collect(Collectors.joining(File.pathSeparator));
+        var command = new ArrayList<>(Jvm.brief("-cp", classPath, main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    /** Restores a dump that this release wrote. It uses no pool, because a dump changes the session's search path. */
+    void restore(String dump, TestDatabase tables) throws IOException, SQLException {
+        try (var session = DriverManager.getConnection(tables.jdbcUrl(), tables.owner(), tables.password());
+                var statement = session.createStatement()) {
+            statement.execute(Files.readString(folder.resolve(dump)));
+        }
+    }
+}
