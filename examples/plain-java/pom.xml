@@ -21,7 +21,7 @@
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
-            <version>1.5.29</version>
+            <version>1.5.38</version>
         </dependency>
 
         <dependency>

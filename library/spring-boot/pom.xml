@@ -14,7 +14,7 @@
 
     <properties>
         <module.name>dev.warren.spring</module.name>
-        <spring-boot.version>4.2.0</spring-boot.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <spring-modulith.version>2.1.1</spring-modulith.version>
         <!-- Two applications that start at once would both set up the one log. -->
         <test.classes>same_thread</test.classes>
