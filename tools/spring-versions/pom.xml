@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <!-- It has no parent, so that Spring Boot manages every version, as it does in an application. -->
+    <!-- It has no parent, so that Spring Boot and Spring Cloud manage every version, as it does in an application. -->
     <groupId>dev.warren</groupId>
     <artifactId>spring-versions</artifactId>
     <version>0.1.0-SNAPSHOT</version>
@@ -19,8 +19,9 @@
     </modules>
 
     <properties>
-        <!-- Each module overrides these where its version differs. -->
+        <!-- Each module overrides these with the first releases of its series, which select the oldest libraries. -->
         <boot.version>4.2.0</boot.version>
+        <cloud.version>2026.0.0</cloud.version>
         <boot.rabbit>spring-boot-starter-amqp</boot.rabbit>
         <boot.flyway>spring-boot-starter-flyway</boot.flyway>
         <boot.liquibase.group>org.springframework.boot</boot.liquibase.group>
@@ -41,6 +42,14 @@
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-dependencies</artifactId>
                 <version>${boot.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+            <dependency>
+                <!-- It selects versions for the whole application, such as that of Resilience4j. -->
+                <groupId>org.springframework.cloud</groupId>
+                <artifactId>spring-cloud-dependencies</artifactId>
+                <version>${cloud.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

@@ -10,7 +10,8 @@
     <artifactId>spring-version-3.4</artifactId>
 
     <properties>
-        <boot.version>3.4.13</boot.version>
+        <boot.version>3.4.0</boot.version>
+        <cloud.version>2024.0.0</cloud.version>
         <!-- This version has no starters for Flyway and Liquibase, and Warren's starter already brings Flyway. -->
         <boot.flyway>spring-boot-starter-jdbc</boot.flyway>
         <boot.liquibase.group>org.liquibase</boot.liquibase.group>

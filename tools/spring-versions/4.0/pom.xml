@@ -10,6 +10,7 @@
     <artifactId>spring-version-4.0</artifactId>
 
     <properties>
-        <boot.version>4.0.3</boot.version>
+        <boot.version>4.0.0</boot.version>
+        <cloud.version>2025.1.0</cloud.version>
     </properties>
 </project>

@@ -11,5 +11,6 @@
 
     <properties>
         <boot.version>4.1.0</boot.version>
+        <cloud.version>2025.1.2</cloud.version>
     </properties>
 </project>

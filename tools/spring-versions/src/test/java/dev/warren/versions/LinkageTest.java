@@ -13,11 +13,12 @@ import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.FieldVisitor;
 import org.springframework.asm.Handle;
 import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** Warren is compiled against newer libraries than this Spring Boot manages, and no test runs every line on each. */
+/** Warren is compiled against newer libraries than Spring Boot and Spring Cloud select, and no test runs every line on each. */
 class LinkageTest {
 
     private static final int ASM = SpringAsmInfo.ASM_VERSION;
@@ -39,16 +40,22 @@ class LinkageTest {
         }
         var missing = new TreeSet<String>();
         for (var member : used) {
-            // A class that is absent altogether belongs to an optional dependency.
-            if (!member.owner().matches("(java|dev/warren)/.*|\\[.*")
-                    && classFile(member.owner()).exists()
-                    && !declares(member.owner(), member.signature())) {
+            if (!member.owner().matches("(java|dev/warren)/.*|\\[.*") && isMissing(member)) {
                 missing.add(member.owner() + "." + member.signature());
             }
         }
 
         assertThat(used).isNotEmpty();
         assertThat(missing).filteredOn(it -> !it.matches(NEWER_CLIENT)).isEmpty();
+    }
+
+    private static boolean isMissing(Member member) throws IOException {
+        if (classFile(member.owner()).exists()) {
+            return !declares(member.owner(), member.signature());
+        }
+        // A package that is absent altogether belongs to an optional dependency.
+        String siblings = "classpath*:" + member.owner().replaceFirst("[^/]+$", "*.class");
+        return new PathMatchingResourcePatternResolver().getResources(siblings).length > 0;
     }
 
     private static ClassVisitor collectingInto(Set<Member> used) {
@@ -81,7 +88,10 @@ class LinkageTest {
     }
 
     private static boolean declares(String type, String signature) throws IOException {
-        var reader = new ClassReader(classFile(type).getContentAsByteArray());
+        byte[] content = classFile(type).getContentAsByteArray();
+        // An old Spring refuses the JDK's own class files for their version number alone.
+        content[7] = (byte) Opcodes.V21;
+        var reader = new ClassReader(content);
         var members = new HashSet<String>();
         reader.accept(
                 new ClassVisitor(ASM) {

@@ -3,6 +3,7 @@ package dev.warren.versions;
 import static dev.warren.versions.TestApplication.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.shop.Orders;
 import dev.warren.local.Certificates;
 import dev.warren.local.Door;
 import dev.warren.spring.WarrenTemplate;
@@ -74,6 +75,19 @@ class StarterAloneTest {
         application.handlesAnEvent();
         context.getBean(Echo.class).receivesWhatItSends();
         assertThat(application.health()).startsWith("200").contains("\"rabbit\":{");
+    }
+
+    @Test
+    void a_listener_with_a_circuit_breaker_and_a_rate_limit_outlasts_an_outage() {
+        var context = application.start(List.of(Courier.class), "spring.rabbitmq.addresses=" + application.vhost.amqpUri());
+        var warren = context.getBean(WarrenTemplate.class).warren();
+        var courier = context.getBean(Courier.class);
+        var orders = Stream.generate(() -> context.getBean(Orders.class).place("book")).limit(12).toList();
+        eventually().untilAsserted(() -> assertThat(warren.health().toString()).contains("open since"));
+
+        courier.isAvailable = true;
+
+        eventually().untilAsserted(() -> assertThat(courier.notified).containsExactlyInAnyOrderElementsOf(orders));
     }
 
     @Test

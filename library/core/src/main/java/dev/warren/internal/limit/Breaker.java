@@ -38,6 +38,7 @@ final class Breaker {
     /** @param nextCall the number of the first call that began after the failure */
     private record Undecided(long nextCall, Instant latest, CompletableFuture<Boolean> counts) {}
 
+    private final ProbingBreaker permits;
     private final CircuitBreaker breaker;
     private final Clock clock;
     private final ProblemLog problems = new ProblemLog(log);
@@ -54,15 +55,15 @@ final class Breaker {
 
     Breaker(String name, Clock clock) {
         this.clock = new OnwardClock(clock);
-        breaker = CircuitBreaker.of(
+        permits = new ProbingBreaker(
                 name,
                 CircuitBreakerConfig.custom()
-                        .slidingWindow(FAILURES, FAILURES, CircuitBreakerConfig.SlidingWindowType.COUNT_BASED)
-                        .failureRateThreshold(100)
-                        .waitDurationInOpenState(PROBE_INTERVAL)
-                        .permittedNumberOfCallsInHalfOpenState(1)
-                        .clock(this.clock)
-                        .build());
+                        .slidingWindowSize(FAILURES)
+                        .minimumNumberOfCalls(FAILURES)
+                        .failureRateThreshold(100),
+                PROBE_INTERVAL,
+                clock);
+        breaker = permits.breaker();
     }
 
     /** Returns since when and why the breaker is open, or null if it is closed. */
@@ -72,16 +73,16 @@ final class Breaker {
     }
 
     synchronized boolean permitsCall() {
-        boolean permits = breaker.tryAcquirePermission();
-        if (permits) {
+        boolean permitted = permits.tryAcquirePermission();
+        if (permitted) {
             breaker.releasePermission();
         }
-        return permits;
+        return permitted;
     }
 
     /** Returns null while the breaker is open and no probe is due. */
     synchronized @Nullable Call begin() {
-        if (!breaker.tryAcquirePermission()) {
+        if (!permits.tryAcquirePermission()) {
             return null;
         }
         running++;

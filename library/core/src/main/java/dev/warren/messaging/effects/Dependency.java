@@ -2,10 +2,9 @@ package dev.warren.messaging.effects;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.messaging.time.OnwardClock;
+import dev.warren.internal.limit.ProbingBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
-import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig.SlidingWindowType;
 import io.github.resilience4j.circuitbreaker.event.CircuitBreakerOnStateTransitionEvent;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,22 +31,23 @@ public final class Dependency {
     private static final int WINDOW = 20;
     private static final int LEAST = 10;
 
+    private final ProbingBreaker permits;
     private final CircuitBreaker breaker;
     private final Supplier<Optional<String>> trouble;
     private volatile boolean answeredLast = true;
 
     Dependency(String name, Duration probeInterval, Clock clock, Supplier<Optional<String>> trouble) {
         this.trouble = trouble;
-        breaker = CircuitBreaker.of(
+        permits = new ProbingBreaker(
                 name,
                 CircuitBreakerConfig.custom()
-                        .slidingWindow(WINDOW, LEAST, SlidingWindowType.COUNT_BASED)
+                        .slidingWindowSize(WINDOW)
+                        .minimumNumberOfCalls(LEAST)
                         .failureRateThreshold(DOWN_PERCENT)
-                        .waitDurationInOpenState(probeInterval)
-                        .permittedNumberOfCallsInHalfOpenState(1)
-                        .recordResult(Boolean.FALSE::equals)
-                        .clock(new OnwardClock(clock))
-                        .build());
+                        .recordResult(Boolean.FALSE::equals),
+                probeInterval,
+                clock);
+        breaker = permits.breaker();
         breaker.getEventPublisher().onStateTransition(Dependency::tell);
     }
 
@@ -71,7 +71,7 @@ public final class Dependency {
 
     /** Takes the right to make one call, to be given back by {@link #called} or {@link #notCalled}. */
     boolean mayBeCalled() {
-        return breaker.tryAcquirePermission();
+        return permits.tryAcquirePermission();
     }
 
     /** @param answered false for an outage */
