@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>dev.warren</groupId>
@@ -17,11 +17,13 @@
     <developers>
         <developer>
             <name>The Warren project</name>
+            <url>${warren.repository}</url>
         </developer>
     </developers>
     <url>${warren.repository}</url>
-    <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
         <connection>scm:git:${warren.repository}</connection>
+        <developerConnection>scm:git:${warren.repository}</developerConnection>
         <url>${warren.repository}</url>
     </scm>
 
@@ -47,10 +49,11 @@
         <module>library/extras/webhooks</module>
         <module>library/relocated/edge</module>
         <module>library/relocated/local</module>
+        <module>library/bom</module>
     </modules>
 
     <properties>
-        <!-- Whoever publishes the artifacts writes the public address of this repository here. -->
+        <!-- The project's URL in every published POM. Set it before the first public release. -->
         <warren.repository>https://example.org/warren</warren.repository>
         <!-- Of each JVM that runs tests; their long forms ask for more. -->
         <test.heap>512m</test.heap>
@@ -588,6 +591,10 @@
                     <version>3.1.4</version>
                 </plugin>
                 <plugin>
+                    <artifactId>maven-deploy-plugin</artifactId>
+                    <version>3.1.4</version>
+                </plugin>
+                <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
                     <version>3.14.1</version>
                     <configuration>
@@ -1014,13 +1021,39 @@
             </modules>
         </profile>
         <profile>
-            <!-- As repositories want it: with sources, Javadoc, and the list of everything that is inside (CycloneDX), for scanners: target/bom.json. -->
+            <!-- For ./warren release: adds sources, Javadoc and a CycloneDX SBOM. -->
             <id>release</id>
             <build>
                 <plugins>
                     <plugin>
+                        <!-- Only the compiler's own configuration names these folders. -->
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>build-helper-maven-plugin</artifactId>
+                        <version>3.6.1</version>
+                        <executions>
+                            <execution>
+                                <id>further-sources</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>add-source</goal>
+                                </goals>
+                                <configuration>
+                                    <sources>
+                                        <source>src/main/deprecated</source>
+                                        <source>src/main/module</source>
+                                    </sources>
+                                    <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
                         <artifactId>maven-source-plugin</artifactId>
                         <version>3.4.0</version>
+                        <configuration>
+                            <!-- It is the only source of a module that has no code. -->
+                            <includePom>true</includePom>
+                        </configuration>
                         <executions>
                             <execution>
                                 <id>sources</id>
@@ -1049,8 +1082,16 @@
                                             </fileset>
                                             <map from="${project.build.sourceDirectory}/" to="" />
                                         </pathconvert>
-                                        <!-- An empty list would mean every file. -->
-                                        <property name="api.sources" value="none" />
+                                        <!-- A module without stable types documents all its types. -->
+                                        <condition property="api.visibility" value="protected" else="package">
+                                            <isset property="api.sources" />
+                                        </condition>
+                                        <property name="api.sources" value="dev/**/*.java" />
+                                        <!-- Javadoc replaces this page, except in a module that has no types. -->
+                                        <echo file="${project.build.directory}/reports/apidocs/index.html" encoding="UTF-8"><![CDATA[<!DOCTYPE html>
+<html lang="en"><title>${project.name}</title><h1>${project.name}</h1>
+<p>${project.description}</p><p>This artifact has no classes. See <a href="${project.url}">the project</a>.</p></html>
+]]></echo>
                                     </target>
                                 </configuration>
                             </execution>
@@ -1059,7 +1100,11 @@
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <configuration>
-                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+                            <additionalOptions>-sourcepath '${project.build.sourceDirectory}${path.separator}${project.basedir}/src/main/deprecated'</additionalOptions>
+                            <show>${api.visibility}</show>
+                            <bottom>Warren ${project.version}</bottom>
+                            <disableNoFonts>true</disableNoFonts>
+                            <detectOfflineLinks>false</detectOfflineLinks>
                         </configuration>
                         <executions>
                             <execution>
@@ -1115,7 +1160,7 @@
                                             <regexpmapper from="^.*/src/main/java/(.*)$" to="\1" handledirsep="true" />
                                         </pathconvert>
                                         <pathconvert property="api.sourcepath" dirsep="/">
-                                            <dirset dir="${project.basedir}" includes="events-schema/src/main/java,library/**/src/main/java" />
+                                            <dirset dir="${project.basedir}" includes="events-schema/src/main/java,library/**/src/main/java,library/**/src/main/deprecated" />
                                         </pathconvert>
                                     </target>
                                 </configuration>
@@ -1149,7 +1194,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Signs what goes to a repository: -Prelease -Dgpg.keyname=KEY deploy. -->
+            <!-- Signs every file with the key that gpg.keyname selects, or with the default key. -->
             <id>sign</id>
             <activation>
                 <property>

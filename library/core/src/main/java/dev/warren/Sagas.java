@@ -189,7 +189,7 @@ public final class Sagas {
     }
 
     /**
-     * Passes an input to a hand-written decider without blocking; see {@link Commands#submit}.
+     * Passes an input to a hand-written decider without blocking; see {@link dev.warren.messaging.Commands#submit}.
      *
      * @return completes after the commit with the instance's state, or with null if it does not exist
      */

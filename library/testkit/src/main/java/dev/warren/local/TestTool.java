@@ -43,6 +43,7 @@ public enum TestTool {
     },
     CHROMIUM(List.of("chromium", "chromium-browser", "google-chrome"), "chromium", "fonts-dejavu-core"),
     NPM(List.of("npm"), "nodejs", "npm"),
+    GPG(List.of("gpg"), "gnupg"),
     PROMTOOL(UnpackedProgram.PROMTOOL, "https://prometheus.io/download"),
     /** After npm, by which it comes. */
     KUBECTL(UnpackedProgram.KUBECTL, "1.25 or newer: https://kubernetes.io/docs/tasks/tools");

@@ -85,7 +85,7 @@ public final class Warren {
                     .footer("%nThe commands bench, chaos, contest, crash-matrix and simulate are built on first"
                             + " use. To see their options, run ./warren help COMMAND.");
         }
-        warren.addSubcommand(new SiteCommand());
+        warren.addSubcommand(new SiteCommand()).addSubcommand(new ReleaseCommand());
         warren.addSubcommand(new TestCommand()).addSubcommand(new Help());
         withHelp(warren);
         warren.registerConverter(UUID.class, Typed::id).registerConverter(Instant.class, Typed::time);
@@ -194,6 +194,26 @@ public final class Warren {
                 paramLabel = "PATH",
                 description = "The URL path under which the site is hosted, such as /warren/ (default: /).")
         private String base;
+    }
+
+    /** Declares only the help text: {@code tools/build-release} runs this command. */
+    @Command(
+            name = "release",
+            description = "Build and sign a release of the library: a Maven repository in a folder, and the bundle"
+                    + " for Maven Central. Uploads nothing. Requires GnuPG.")
+    @SuppressWarnings("unused") // the script reads the options
+    static final class ReleaseCommand {
+        @Parameters(paramLabel = "VERSION", description = "The version of the release, such as 1.2.3 or 1.2.3-rc1.")
+        private String version;
+
+        @Option(names = "--key", paramLabel = "KEY", description = "The signing key (default: gpg's default key).")
+        private String key;
+
+        @Option(
+                names = "--to",
+                paramLabel = "FOLDER",
+                description = "A new or empty folder for the release (default: target/release-VERSION).")
+        private String folder;
     }
 
     /** {@code --help} is understood everywhere, as well as {@code help COMMAND}. */
