@@ -1,5 +1,5 @@
 # The selected pods accept only the incoming connections that are listed here. The services are also limited to the
-# listed outgoing connections.
+# listed outgoing connections. docs/operations/kubernetes.md lists the connections that you may have to add.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -27,6 +27,9 @@ spec:
       ports:
         - port: 5672
         - port: 15672
+        # The same with TLS.
+        - port: 5671
+        - port: 15671
     - to:
         - podSelector:
             matchLabels:
@@ -67,6 +70,27 @@ spec:
         - port: 587
         - port: 1025
 ---
+# A policy cannot name a host, so this one allows HTTPS to public addresses. You can replace the blocks with Stripe's API
+# addresses. Stripe's webhooks arrive through order-service.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: stripe
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: payment-service
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except: [10.0.0.0/8, 100.64.0.0/10, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]
+        - ipBlock:
+            cidr: 2000::/3
+      ports:
+        - port: 443
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -88,6 +112,9 @@ spec:
       ports:
         - port: 5672
         - port: 15672
+        # The same with TLS.
+        - port: 5671
+        - port: 15671
     - from:
         - namespaceSelector: {}
           podSelector:
@@ -95,6 +122,7 @@ spec:
               app.kubernetes.io/name: rabbitmq-cluster-operator
       ports:
         - port: 15672
+        - port: 15671
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
