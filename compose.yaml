@@ -64,7 +64,8 @@ services:
       - ./deploy/postgres/services:/etc/warren/services:ro
 
   rabbitmq:
-    image: rabbitmq:4-management
+    # RabbitMQ cannot be downgraded. If a newer version wrote the volume, set WARREN_RABBITMQ_IMAGE to its image.
+    image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
     hostname: rabbitmq
     restart: unless-stopped
     depends_on:
@@ -73,7 +74,9 @@ services:
     entrypoint:
       - sh
       - -c
-      - RABBITMQ_DEFAULT_PASS="$$(cat /secrets/setup/WARREN_AMQP_ADMIN_PASSWORD)" exec docker-entrypoint.sh rabbitmq-server
+      - >-
+        refuse-downgrade &&
+        RABBITMQ_DEFAULT_PASS="$$(cat /secrets/setup/WARREN_AMQP_ADMIN_PASSWORD)" exec docker-entrypoint.sh rabbitmq-server
     environment:
       RABBITMQ_DEFAULT_USER: topology
       RABBITMQ_DEFAULT_VHOST: warren
@@ -83,6 +86,7 @@ services:
     volumes:
       - secrets:/secrets:ro
       - rabbitmq:/var/lib/rabbitmq
+      - ./deploy/docker/refuse-downgrade:/usr/local/bin/refuse-downgrade:ro
     healthcheck:
       # Checks only the ports. A RabbitMQ CLI tool that runs as root before the broker is up would create an Erlang
       # cookie that the broker cannot read.

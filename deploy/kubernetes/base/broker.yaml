@@ -4,6 +4,8 @@ kind: RabbitmqCluster
 metadata:
   name: rabbitmq
 spec:
+  # The tested release series. RabbitMQ cannot be downgraded, so name the image of your cluster here if it is newer.
+  image: rabbitmq:4.2-management
   replicas: 1
   persistence:
     # The journal, a stream of published events, uses up to 5 GB. The broker blocks publishers when less than 2 GB is

@@ -30,6 +30,11 @@ record RabbitRelease(String series, Path cache) {
             "$conda" create --yes --quiet --prefix "$0" --override-channels --channel conda-forge "rabbitmq-server=$1"
             """;
 
+    /** The official Docker image of the series, with the management plugin. */
+    String image() {
+        return "rabbitmq:" + series + "-management";
+    }
+
     boolean includes(String version) {
         return version.startsWith(series + ".");
     }

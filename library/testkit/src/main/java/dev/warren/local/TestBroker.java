@@ -28,7 +28,7 @@ import org.testcontainers.utility.DockerImageName;
 @API(status = STABLE)
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
-    private static final DockerImageName IMAGE = DockerImageName.parse("rabbitmq:4-management");
+    private static final DockerImageName IMAGE = DockerImageName.parse(RabbitRelease.CURRENT.image());
     private static @Nullable TestBroker ofThisJvm;
 
     /**
@@ -91,8 +91,9 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                 .or(TestBroker::installed)
                 // Last: without a registry it tries for minutes to fetch images of its own.
                 .or(TestBroker::inDocker)
-                .orElseThrow(
-                        () -> RabbitInstallation.notInstalled("The tests need a RabbitMQ broker, but none was found."));
+                .orElseThrow(() -> RabbitInstallation.notInstalled(
+                        "The tests need a RabbitMQ broker, but Docker is unavailable, and"
+                                + " WARREN_TEST_AMQP_URI and WARREN_TEST_AMQP_ADMIN_URI do not name a running one."));
     }
 
     private static Optional<TestBroker> named() {

@@ -66,7 +66,9 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         if (choice.kind() == BrokerKind.CONTAINER) {
             if (undo.starting(() -> container.start(password(), ports), started -> container.stop())) {
                 Folders.delete(nodeWasLast());
-                return new TakenBroker(contained(ports), append(why, elsewhere));
+                List<String> details = Stream.concat(container.whyNotTheTestedImage().stream(), elsewhere.stream())
+                        .toList();
+                return new TakenBroker(contained(ports), append(why, details));
             }
             why = "Docker containers are unreachable from this machine";
         }

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
 public final class ContainerBroker {
     static final String USER = "warren-admin";
 
-    private static final String IMAGE = "rabbitmq:4-management";
     private static final Duration START = Duration.ofSeconds(90);
 
     /** Each look is a process or two. */
@@ -31,21 +30,33 @@ public final class ContainerBroker {
 
     private final Home home;
     private final String name;
+    private final BrokerVolume volume;
 
     public ContainerBroker(Home home) {
         this.home = home;
         this.name = "warren-rabbitmq-"
                 + Integer.toHexString(home.project().toString().hashCode());
+        this.volume = new BrokerVolume(
+                name, arguments -> must(arguments.toArray(String[]::new)).lines());
     }
 
     /** Why it cannot be started, in words that follow "because"; empty when it can. May have to get the image first. */
     Optional<String> hindrance(Consumer<String> progress) {
         Optional<String> hindrance = Docker.hindrance();
-        if (hindrance.isPresent() || succeeds("image", "inspect", IMAGE)) {
+        if (hindrance.isPresent()) {
             return hindrance;
         }
-        progress.accept("docker pull " + IMAGE);
-        return succeeds("pull", "-q", IMAGE) ? Optional.empty() : Optional.of("Docker cannot pull " + IMAGE);
+        String image = volume.image();
+        if (succeeds("image", "inspect", image)) {
+            return Optional.empty();
+        }
+        progress.accept("docker pull " + image);
+        return succeeds("pull", "-q", image) ? Optional.empty() : Optional.of("Docker cannot pull " + image);
+    }
+
+    /** See {@link BrokerVolume#whyNotTheTestedImage}. */
+    Optional<String> whyNotTheTestedImage() {
+        return volume.whyNotTheTestedImage();
     }
 
     /**
@@ -85,9 +96,10 @@ public final class ContainerBroker {
 
     private void create(String password, BrokerPorts ports) {
         succeeds("rm", "-f", name);
+        volume.createIfMissing();
         must(("create --name %1$s --hostname warren -p 127.0.0.1:%2$s:5672 -p 127.0.0.1:%3$s:15672"
                         + " -v %1$s:/var/lib/rabbitmq %4$s")
-                .formatted(name, ports.amqp(), ports.management(), IMAGE)
+                .formatted(name, ports.amqp(), ports.management(), volume.image())
                 .split(" "));
         // The image's own variables name a user to a blank broker only; this is loaded at every start.
         copy(

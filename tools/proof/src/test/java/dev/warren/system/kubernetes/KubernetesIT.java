@@ -169,6 +169,18 @@ class KubernetesIT {
         assertThat(pod.getActiveDeadlineSeconds()).isNull();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "production"})
+    void the_broker_has_the_image_of_compose_instead_of_the_default_of_its_operator(String overlay) throws IOException {
+        var broker = Manifests.read(Kubectl.kustomize(overlay))
+                .all(RabbitmqCluster.class)
+                .getFirst();
+
+        assertThat(PROJECT.resolve("compose.yaml"))
+                .content()
+                .contains(":-" + broker.spec().image() + "}");
+    }
+
     @Test
     void queues_are_made_when_every_node_can_have_its_copy() {
         int nodes = production.all(RabbitmqCluster.class).getFirst().spec().replicas();

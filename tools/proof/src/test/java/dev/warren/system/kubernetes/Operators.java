@@ -15,7 +15,7 @@ final class Operators {
     /** Of rabbitmq.com/v1beta1. */
     record RabbitmqCluster(String apiVersion, String kind, ObjectMeta metadata, Broker spec) {}
 
-    record Broker(int replicas, Persistence persistence) {}
+    record Broker(String image, int replicas, Persistence persistence) {}
 
     record Persistence(Quantity storage, String storageClassName) {}
 
