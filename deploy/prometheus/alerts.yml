@@ -215,7 +215,7 @@ groups:
           summary: "A queue binding of {{ $labels.application }} was missing and has been recreated"
           description: >-
             Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
-            replay --missed command shown in the log of the service.
+            replay --missed command from the time that the log of the service names.
           runbook: docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted
 
       - alert: WarrenEdgeUnanswered

@@ -1,5 +1,5 @@
 <configuration>
-    <!-- EDGE_LOG_FORMAT: text or json. ./warren up selects file.xml instead. -->
+    <!-- EDGE_LOG_FORMAT: text or json. The property local.log.appender=file selects file.xml instead. -->
     <include resource="dev/warren/edge/logging/${local.log.appender:-${EDGE_LOG_FORMAT:-text}}.xml" />
 
     <turboFilter class="dev.warren.edge.logging.SensitiveLoggers" />

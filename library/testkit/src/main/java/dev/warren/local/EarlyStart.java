@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Starts the broker and the database of {@code ./warren up} while Maven is still building the services, which {@code up}
- * then finds running. It is in the test kit because that module is built first. A server starts only if {@code up} is
- * certain to start the same one; in every other case, and after a failure, {@code up} decides and reports.
+ * Part of the launcher in Warren's repository, and of no use to other projects. Starts the broker and the database while
+ * Maven is still building the services, so that the launcher's command {@code up} finds them running. It is in the test
+ * kit because that module is built first. A server starts only if {@code up} is certain to start the same one; in every
+ * other case, and after a failure, {@code up} decides and reports.
  */
 @API(status = INTERNAL)
 public final class EarlyStart {
@@ -42,7 +43,7 @@ public final class EarlyStart {
         var early = new EarlyStart(local, System.getenv());
         try (var lock = FileChannel.open(local.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
-                System.out.println("Skipped, because another ./warren up or down is running");
+                System.out.println("Skipped, because another process holds the lock in " + local);
                 return;
             }
             switch (arguments[0]) {

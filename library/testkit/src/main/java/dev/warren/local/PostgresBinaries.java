@@ -70,8 +70,8 @@ record PostgresBinaries(Path folder) {
                     "DATABASE_PLATFORM",
                     "no PostgreSQL binaries are bundled for " + system + " on " + machine
                             + " (only for Linux and macOS on x86-64 and "
-                            + "arm64). To use existing databases, set"
-                            + " WARREN_JDBC_URL_ORDERS, _USERS, _PAYMENTS and _NOTIFICATIONS.",
+                            + "arm64). Add the io.zonky.test.postgres binaries for this platform to the class path,"
+                            + " or use an existing database.",
                     e);
         }
     }

@@ -30,7 +30,7 @@ record PostgresData(Path folder) {
         } else if (!read(version).strip().equals(binaries.major())) {
             throw new LocalException(
                     "DATABASE_VERSION",
-                    ("%s holds data of PostgreSQL %s but this is PostgreSQL %s. To start with empty data run ./warren up --fresh; "
+                    ("%s holds data of PostgreSQL %s but this is PostgreSQL %s. To start with empty data, delete that folder; "
                                     + "to keep it, dump it with PostgreSQL %2$s first.")
                             .formatted(path(), read(version).strip(), binaries.major()));
         }

@@ -69,8 +69,7 @@ public record RabbitInstallation(Path scripts) {
                 "BROKER_NOT_INSTALLED",
                 why + " Install RabbitMQ 3.10 or newer (Debian, Ubuntu: "
                         + "sudo apt-get install rabbitmq-server; macOS:"
-                        + " brew install rabbitmq), or start Docker, or select a running "
-                        + "broker with WARREN_AMQP_URI and WARREN_AMQP_ADMIN_URI; then run the command again.");
+                        + " brew install rabbitmq).");
     }
 
     /** Reads the version from the name of the broker's own application among the plugins. Empty for an unknown layout. */

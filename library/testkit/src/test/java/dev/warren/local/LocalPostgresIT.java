@@ -102,7 +102,7 @@ class LocalPostgresIT {
         assertThatThrownBy(() -> postgres.start(Ports.anyFree()))
                 .hasMessageStartingWith("DATABASE_VERSION: " + folder.resolve("data")
                         + " holds data of PostgreSQL 13 but this is PostgreSQL 18")
-                .hasMessageContaining("./warren up --fresh");
+                .hasMessageContaining("delete that folder");
         assertThat(version).hasContent("13");
     }
 

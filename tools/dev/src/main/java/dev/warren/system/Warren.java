@@ -100,7 +100,7 @@ public final class Warren {
         });
         return warren.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof LocalException expected) {
-                command.getErr().println(expected.getMessage());
+                command.getErr().println(expected.getMessage() + launcherRemedy(expected));
             } else if (failure instanceof ConnectException || failure.getCause() instanceof ConnectException) {
                 command.getErr()
                         .println("NOT_REACHED: a Warren component is unreachable. Run ./warren status to see"
@@ -110,6 +110,19 @@ public final class Warren {
             }
             return 1;
         });
+    }
+
+    /** The test kit's messages are written for any project, so the remedies that only the launcher has are added here. */
+    private static String launcherRemedy(LocalException failure) {
+        return switch (failure.code()) {
+            case "BROKER_NOT_INSTALLED" ->
+                " ./warren up can also use Docker, or a running broker that you select with WARREN_AMQP_URI and"
+                        + " WARREN_AMQP_ADMIN_URI.";
+            case "DATABASE_PLATFORM" ->
+                " ./warren up uses the databases in WARREN_JDBC_URL_ORDERS, _USERS, _PAYMENTS and _NOTIFICATIONS.";
+            case "DATABASE_VERSION" -> " ./warren up --fresh deletes all local data.";
+            default -> "";
+        };
     }
 
     /** The stack trace is for whoever reports a defect. */

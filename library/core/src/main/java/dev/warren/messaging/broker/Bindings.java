@@ -205,7 +205,8 @@ public final class Bindings implements Upkeep {
             case HIDDEN -> hidden.add(sight);
             case MISSING ->
                 throw new IOException(
-                        "%s %s is missing or unavailable (%s); import deploy/rabbitmq/definitions.json into the broker"
+                        ("%s %s is missing or unavailable (%s); import the service's definitions into the broker,"
+                                        + " or set messaging.topology.declare")
                                 .formatted(kind, name, sight.why()));
         }
     }
@@ -239,13 +240,11 @@ public final class Bindings implements Upkeep {
             Instant since = allThereAt;
             log.warn(
                     "Queue {} was missing the bindings {}, which have been restored."
-                            + " It may have missed events published {}. To replay them from the journal, run:"
-                            + " ./warren replay --missed --from {} --to-queue {}",
+                            + " It may have missed events published {}. To recover them, republish the events of these"
+                            + " bindings from the stream events.journal to the queue. The inbox skips duplicates",
                     participant.queue(),
                     missing,
-                    since == null ? "in the meantime" : "since " + since,
-                    since == null ? "<time when the bindings last existed>" : since,
-                    participant.queue());
+                    since == null ? "in the meantime" : "since " + since);
         }
     }
 

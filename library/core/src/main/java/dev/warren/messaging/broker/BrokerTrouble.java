@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerTrouble {
 
     private static final String RIGHTS =
-            "%s; restore the permissions of the broker users with ./warren up, ./warren topology"
-                    + " --import URL --passwords FOLDER, or docker compose run --rm setup";
+            "%s; grant the permission to the broker user, or import the service's definitions, which include it";
 
     private BrokerTrouble() {}
 

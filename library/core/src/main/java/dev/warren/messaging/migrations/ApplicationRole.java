@@ -50,13 +50,13 @@ record ApplicationRole(
             throw new MigrationsRefused(("TABLES_WITHHELD: role %s needs the SELECT, INSERT, UPDATE and DELETE"
                                     + " privileges on every table but lacks some on %s;")
                             .formatted(name, withheld)
-                    + " grant them, for example with deploy/postgres/privileges.sql");
+                    + " grant them as the owner of the tables");
         }
         if (byOwnerOnly && mayDefine) {
-            throw new MigrationsRefused("MORE_THAN_DML: a secured service's datasources.default.username"
-                    + " must be a role that cannot create or own tables,"
-                    + (" but role %s can. Run deploy/postgres/privileges.sql, and set"
-                                    + " messaging.migrations.username to the database owner")
+            throw new MigrationsRefused("MORE_THAN_DML: the data source of a secured service"
+                    + " must use a role that cannot create or own tables,"
+                    + (" but role %s can. Transfer the schema and its tables to another role, set"
+                                    + " messaging.migrations.username to that role, and revoke CREATE on the schema")
                             .formatted(name));
         }
     }

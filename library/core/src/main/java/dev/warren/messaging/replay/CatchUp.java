@@ -200,7 +200,7 @@ public final class CatchUp {
             channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
             if (returned.get()) {
                 throw new IOException(("the journal is not bound to exchange '%s';"
-                                + " import deploy/rabbitmq/definitions.json into the broker")
+                                + " import the service's definitions into the broker")
                         .formatted(participant.ownExchange()));
             }
         } finally {

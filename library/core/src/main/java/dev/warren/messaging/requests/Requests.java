@@ -80,8 +80,7 @@ public final class Requests implements AutoCloseable {
                     returned.getProperties().getCorrelationId(),
                     Reason.NOBODY_ANSWERS,
                     ("no queue is bound to exchange %s for %s. Check the request name and start the service "
-                                    + "that handles it; if the broker's queues are imported, import the current definitions "
-                                    + "(deploy/rabbitmq/definitions.json for the shop)")
+                                    + "that handles it; if the broker's queues are imported, import the current definitions")
                             .formatted(returned.getExchange(), returned.getRoutingKey())));
             return replyQueue.declare(name, channel);
         }

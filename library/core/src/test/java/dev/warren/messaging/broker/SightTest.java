@@ -22,7 +22,9 @@ class SightTest {
     void what_the_broker_does_not_show_may_be_there_and_the_way_to_see_it_is_told() throws Exception {
         Sight sight = Sight.ofQueue(answering(AMQP.ACCESS_REFUSED, REFUSED), "order-service.events");
         assertThat(sight.outcome()).isEqualTo(Outcome.HIDDEN);
-        assertThat(sight.why()).startsWith(REFUSED).contains("./warren up", "./warren topology --import");
+        assertThat(sight.why())
+                .startsWith(REFUSED)
+                .contains("grant the permission", "import the service's definitions");
     }
 
     @Test

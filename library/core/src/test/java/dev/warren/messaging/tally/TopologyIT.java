@@ -58,8 +58,9 @@ class TopologyIT {
         String queue = TallyService.TALLY.queue();
         await().untilAsserted(() -> assertThat(service.queued(queue)).isZero());
         world.admin.delete("queues/%s/%s".formatted(vhost(), queue));
-        await().untilAsserted(() ->
-                assertThat(service.runtime.listenerTrouble()).contains(queue).contains("definitions.json"));
+        await().untilAsserted(() -> assertThat(service.runtime.listenerTrouble())
+                .contains(queue)
+                .contains("import the service's definitions"));
         assertThat(service.runtime.lacksTopology()).isTrue();
         assertThat(service.metered("warren.consuming")).isZero();
         await().untilAsserted(() -> assertThat(service.queued(queue)).isNaN());

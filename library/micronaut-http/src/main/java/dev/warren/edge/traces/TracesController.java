@@ -47,9 +47,7 @@ final class TracesController {
             @Parameter(hidden = true) @Nullable @Header(HttpHeaders.AUTHORIZATION) String authorization) {
         if (!TraceId.isValid(traceId)) {
             throw ProblemException.invalid(
-                    "traceId",
-                    traceId,
-                    "must be 32 lower-case hexadecimal digits, not all zero, as in an order's timeline");
+                    "traceId", traceId, "must be 32 lower-case hexadecimal digits, not all zero");
         }
         UUID self = messaging
                 .find(null)

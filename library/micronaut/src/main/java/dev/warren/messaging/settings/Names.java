@@ -17,7 +17,7 @@ final class Names {
     /** The log reads it by this name, as a system property too. */
     private static final String OF_THE_LOG = "EDGE_LOG_FORMAT";
 
-    /** {@code WARREN_…} are the launcher's too, so that of these only whole groups are ours. */
+    /** Other tools also use {@code WARREN_…} variables, so only the known groups among them are checked. */
     private static final String SHARED = "warren.";
 
     /**

@@ -35,8 +35,8 @@ final class FieldNumbers {
     int of(String path) {
         Integer number = numbers.get(path);
         if (number == null) {
-            throw new IllegalArgumentException(("%s has no field number in %s. Run ProtoFiles on the schema directory"
-                            + " to assign one (./warren documents does this).")
+            throw new IllegalArgumentException(("%s has no field number in %s. To assign one, run the main class"
+                            + " dev.warren.extras.protobuf.ProtoFiles with the schema directory as its argument.")
                     .formatted(path, FILE));
         }
         return number;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs refused registrations, because such a service looks healthy and receives no requests. {@code ./warren up} reads
- * these lines.
+ * Logs refused registrations, because such a service looks healthy and receives no requests. Tools parse these
+ * lines, so keep their format.
  */
 @ServerFilter(patterns = "/registry/*", methods = HttpMethod.PUT)
 final class RefusedRegistrations implements Ordered {

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changing settings at runtime, under {@code warren.settings}.
  *
- * @param file The file of setting changes that this service watches. {@code ./warren settings} writes it. The file does
- *     not have to exist at startup.
+ * @param file The file of setting changes that this service watches. It does not have to exist at startup.
  */
 @ConfigurationProperties("warren.settings")
 record FileSettings(@Nullable Path file) {}

@@ -1,0 +1,72 @@
+package dev.warren.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Users of the published modules have neither this repository nor the shop, so no remedy may depend on them. */
+class LibraryWordingTest {
+    private static final Path PROJECT = Path.of("../..");
+
+    private static final Pattern REPOSITORY = Pattern.compile("(?<!\\.)\\./warren\\b|\\bwarren (up|down)\\b"
+            + "|docker[ -]compose |compose\\.yaml|\\bmvnw\\b|(?<![\\w/.])(deploy|docs)/");
+
+    private static final Pattern SHOP = Pattern.compile("\\b(order|user|payment|notification)-service\\b|\\bthe shop\\b"
+            + "|\\bWARREN_(AMQP|JDBC)_|\\b(ORDERS|USERS|PAYMENTS|NOTIFICATIONS)_[A-Z]");
+
+    private static final Pattern COMMENT = Pattern.compile("(?ms)^\\s*(/\\*.*?\\*/|//[^\\n]*)");
+    private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
+
+    @Test
+    void neither_code_nor_javadoc_refers_to_the_commands_and_files_of_this_repository() throws IOException {
+        var found = new ArrayList<String>();
+        for (Path source : sources()) {
+            found.addAll(matches(REPOSITORY, source, text(source)));
+        }
+
+        assertThat(found).isEmpty();
+    }
+
+    /** Javadoc may use the shop as an example. */
+    @Test
+    void no_string_names_the_services_and_variables_of_the_shop() throws IOException {
+        var found = new ArrayList<String>();
+        for (Path source : sources()) {
+            // The first reads the launcher's variables, and the second redirects a customer to any shop.
+            if (!source.endsWith("EarlyStart.java") && !source.endsWith("StripeStandIn.java")) {
+                found.addAll(matches(SHOP, source, COMMENT.matcher(text(source)).replaceAll("")));
+            }
+        }
+
+        assertThat(found).isEmpty();
+    }
+
+    private static List<Path> sources() throws IOException {
+        try (var library = Files.walk(PROJECT.resolve("library"));
+                var schema = Files.walk(PROJECT.resolve("events-schema"))) {
+            List<Path> sources = Stream.concat(library, schema)
+                    .filter(file -> file.toString().matches(".*/src/main/.*\\.java"))
+                    .toList();
+            assertThat(sources).isNotEmpty();
+            return sources;
+        }
+    }
+
+    private static String text(Path source) throws IOException {
+        return CONCATENATION.matcher(Files.readString(source)).replaceAll("");
+    }
+
+    private static List<String> matches(Pattern pattern, Path source, String text) {
+        return pattern.matcher(text)
+                .results()
+                .map(match -> PROJECT.relativize(source) + ": " + match.group())
+                .toList();
+    }
+}
