@@ -32,11 +32,17 @@ final class Workshop implements AutoCloseable {
     record Step(String subject, int number) {}
 
     final TestVhost vhost = TestBroker.freshVhost();
-    final HikariDataSource database = (HikariDataSource) TestDatabase.fresh().pool();
+    final HikariDataSource database;
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final List<Warren> instances = new ArrayList<>();
 
     Workshop() throws SQLException {
+        this((HikariDataSource) TestDatabase.fresh().pool());
+    }
+
+    /** @param database the pool of an empty database, which is closed together with the workshop */
+    Workshop(HikariDataSource database) throws SQLException {
+        this.database = database;
         execute("create table done (position serial, name text unique)");
     }
 

@@ -3,6 +3,7 @@ package dev.warren.internal.jdbc;
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import org.postgresql.jdbc.PgConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,17 +21,28 @@ final class RoundTrip {
     /** For this long after the connection was closed, its session is still looked for, to release its locks. */
     private static final Duration SESSION_SOUGHT = Duration.ofMinutes(15);
 
+    /** How long a background job may wait for a session that may or may not be working. */
+    private static final Duration LONGEST_HIDDEN = Duration.ofMinutes(1);
+
     final PgConnection driver;
     final ConnectionWatchdog.Source source;
     final boolean isRepeatable;
     private final Thread user;
-    private final long began = System.nanoTime();
-    private volatile long probedAt = began;
+    private final long began;
+    private volatile long probedAt;
     private volatile boolean wasWorking;
+    private volatile boolean wasHidden;
     private volatile boolean isSessionLeft;
 
     /** @param isRepeatable whether the connection may be closed if the server cannot be asked */
     RoundTrip(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable) {
+        this(driver, source, user, isRepeatable, System.nanoTime());
+    }
+
+    /** @param began a value of {@link System#nanoTime} */
+    RoundTrip(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable, long began) {
+        this.began = began;
+        this.probedAt = began;
         this.driver = driver;
         this.source = source;
         this.isRepeatable = isRepeatable;
@@ -39,6 +51,17 @@ final class RoundTrip {
 
     Duration age() {
         return Duration.ofNanos(System.nanoTime() - began);
+    }
+
+    /** Returns the connection's user on the server, which a pooler may have chosen. */
+    String role() {
+        return Objects.requireNonNullElse(
+                driver.getParameterStatus("session_authorization"),
+                driver.getQueryExecutor().getUser());
+    }
+
+    boolean mayCloseWithoutProof() {
+        return isRepeatable && age().compareTo(PROBED_AFTER) > 0;
     }
 
     boolean isOver() {
@@ -61,7 +84,7 @@ final class RoundTrip {
     }
 
     boolean needsProbe(boolean hasRecentLoss) {
-        boolean isEarly = hasRecentLoss && !wasWorking && !isSending();
+        boolean isEarly = hasRecentLoss && !wasWorking && !wasHidden && !isSending();
         return System.nanoTime() - probedAt > (isEarly ? PROBED_AFTER_LOSS : PROBED_AFTER).toNanos();
     }
 
@@ -71,12 +94,40 @@ final class RoundTrip {
             wasWorking = true;
         } else if (verdict == Verdict.LOST) {
             close("the server is not working on it");
-        } else if (isRepeatable && !wasWorking && age().compareTo(PROBED_AFTER) > 0 && Driver.isWaiting(driver)) {
+        } else if (verdict == Verdict.HIDDEN) {
+            hidden();
+        } else if (mayCloseWithoutProof() && !wasWorking && Driver.isWaiting(driver)) {
             // All of the pool's connections may be stuck. This makes room for the next probe.
             isSessionLeft = true;
             close("no other connection could be obtained to find out why");
         }
         isSessionLeft &= verdict == Verdict.UNKNOWN;
+    }
+
+    private void hidden() {
+        probedAt = System.nanoTime();
+        if (isRepeatable && age().compareTo(LONGEST_HIDDEN) > 0) {
+            close("the server does not reveal whether it is working on it");
+        } else if (!wasHidden && age().compareTo(PROBED_AFTER) > 0 && Driver.isWaiting(driver)) {
+            wasHidden = true;
+            log.warn(
+                    "Thread {} has waited {} s for the database's response. The state of its session of role {} is"
+                            + " hidden, so Warren cannot tell a slow statement from a lost connection. Grant"
+                            + " pg_read_all_stats to the pool's current user, and keep track_activities on",
+                    user.getName(),
+                    age().toSeconds(),
+                    role());
+        }
+    }
+
+    void reportRemainingSession(int pid) {
+        log.warn(
+                "Thread {} has lost its connection, but Warren may not end its session {} of role {}, which keeps its"
+                        + " locks. End it with pg_terminate_backend, and grant pg_read_all_stats and pg_signal_backend"
+                        + " to the pool's current user",
+                user.getName(),
+                pid,
+                role());
     }
 
     private void close(String reason) {

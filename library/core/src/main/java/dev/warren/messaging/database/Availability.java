@@ -4,9 +4,11 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.ConnectionWatchdog;
 import dev.warren.internal.jdbc.Eviction;
+import dev.warren.internal.jdbc.LoginRole;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +28,7 @@ public final class Availability {
 
     private static final String SESSION_AGE = """
             select (1000 * extract(epoch from clock_timestamp() - backend_start))::bigint as millis
-            from pg_stat_activity where pid = pg_backend_pid()""";
+            from pg_stat_activity where pid = pg_backend_pid() and backend_start is not null""";
 
     private record Managed(Transactions transactions) implements ConnectionWatchdog.Source {
         @Override
@@ -80,7 +82,11 @@ public final class Availability {
     }
 
     private static boolean wasOpenedBefore(Connection connection, long nanoTime) throws SQLException {
-        var ages = Sql.select(connection, SESSION_AGE, row -> row.number("millis"));
+        LoginRole.Query<List<Long>> query = () -> Sql.select(connection, SESSION_AGE, row -> row.number("millis"));
+        List<Long> ages = query.run();
+        if (ages.isEmpty()) {
+            ages = LoginRole.run(connection, query);
+        }
         return !ages.isEmpty() && ages.getFirst() > TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanoTime);
     }
 
