@@ -20,6 +20,8 @@ final class Progress implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Progress.class);
 
     // An index is first filled with what there is, block by block, and then with what has come meanwhile.
+    // A session's state is hidden from another user, after SET ROLE, and with track_activities off. Its locks are not,
+    // and only objects outside the system catalogs have ids from 16384.
     private static final String SQL = """
             select format('%%s, for %%s s%%s',
                 left(regexp_replace(query, '\\s+', ' ', 'g'), 120),
@@ -31,7 +33,12 @@ final class Progress implements AutoCloseable {
                     case when phase like '%%tuples%%' then tuples_total else blocks_total end
                 from pg_stat_progress_create_index) as made (pid, phase, done, total) using (pid)
             where application_name = '%s' and state = 'active' and datname = current_database()
-                and query_start < clock_timestamp() - interval '1 second'""".formatted(Sessions.NAME);
+                and query_start < clock_timestamp() - interval '1 second'
+            union all
+            select distinct format('a statement of role %%s whose progress is hidden', usename)
+            from pg_stat_activity join pg_locks using (pid)
+            where application_name = '%1$s' and (state is null or state = 'disabled') and datname = current_database()
+                and relation >= 16384""".formatted(Sessions.NAME);
 
     private static final int LONGEST_LOOK_MILLIS = 10_000;
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -117,6 +118,25 @@ class FullTableIT {
             report.commit();
             one.join();
             other.join();
+        }
+    }
+
+    @Test
+    void a_migration_counts_as_running_although_its_session_is_hidden() throws SQLException {
+        parcels(FEW);
+        var migrations = migrations("db/parcels");
+        try (var report = inTransaction("set transaction isolation level repeatable read; select now()")) {
+            var migrating = start(migrations);
+            await().until(() ->
+                    migrations.underway().filter(it -> it.contains("index")).isPresent());
+
+            var seen = new CopyOnWriteArrayList<String>();
+            try (var ofOtherRole = new Progress(ordinary)) {
+                ofOtherRole.tell(Duration.ofMillis(100), seen::add);
+                await().until(() -> seen.stream().anyMatch(it -> it.contains(fresh.owner())));
+            }
+            report.commit();
+            migrating.join();
         }
     }
 
