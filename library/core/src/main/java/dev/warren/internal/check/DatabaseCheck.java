@@ -22,6 +22,7 @@ record DatabaseCheck(Deployment deployment) {
     private static final String SETTINGS = """
             select current_setting('transaction_read_only') = 'on' as read_only,
                    current_setting('synchronous_commit') = 'off' as asynchronous,
+                   current_setting('server_encoding') as encoding,
                    session_user as role, datname,
                    case when rolsuper then -1 else rolconnlimit end as role_limit,
                    case when rolsuper then -1 else datconnlimit end as database_limit,
@@ -68,6 +69,16 @@ record DatabaseCheck(Deployment deployment) {
                     "ASYNCHRONOUS_COMMIT",
                     "synchronous_commit is off, so a crash of PostgreSQL can undo the handling of a message that is"
                             + " already acknowledged. Turn it on for role " + row.text("role"));
+        }
+        String encoding = row.text("encoding");
+        if (!encoding.equals("UTF8")) {
+            String consequence = encoding.equals("SQL_ASCII")
+                    ? "PostgreSQL treats text as bytes, and ignores case only within ASCII"
+                    : "a transaction fails if it stores a character that the encoding lacks, as in a saga's key or data";
+            findings.add(
+                    "DATABASE_ENCODING",
+                    "database %s has the encoding %s, so %s. Dump it, and restore it into one with the encoding UTF8"
+                            .formatted(row.text("datname"), encoding, consequence));
         }
         limit("role " + row.text("role"), row.number("role_limit"), hasPooler, findings);
         limit("database " + row.text("datname"), row.number("database_limit"), hasPooler, findings);

@@ -49,6 +49,11 @@ public final class Pipeline {
         });
     }
 
+    /** Statements on this connection overtake the deferred ones. */
+    Connection target() {
+        return target;
+    }
+
     /** @param reader null for a statement that returns no rows */
     <T> Call<T> add(String sql, Sql.@Nullable Reader<T> reader, @Nullable Object[] values) throws SQLException {
         var call = new Call<>(sql, reader, values);

@@ -7,8 +7,11 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.StorableText;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.retry.FailedMessages;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
@@ -81,6 +84,24 @@ public record DeadLetter(
                 properties,
                 delivery.body(),
                 delivery.body().length);
+    }
+
+    /** Returns a copy whose texts the database's encoding can hold. The properties keep the original texts. */
+    DeadLetter storableIn(Connection transaction) throws SQLException {
+        return new DeadLetter(
+                id,
+                StorableText.of(transaction, messageId),
+                type == null ? null : StorableText.of(transaction, type),
+                StorableText.of(transaction, reason),
+                StorableText.of(transaction, handler),
+                attempts,
+                firstFailedAt,
+                lastFailedAt,
+                status,
+                version,
+                properties,
+                body,
+                bodySize);
     }
 
     /**

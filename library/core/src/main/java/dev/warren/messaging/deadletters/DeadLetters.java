@@ -153,10 +153,11 @@ public final class DeadLetters implements AutoCloseable {
             Connection transaction,
             DeadLetterRows rows,
             Erasures erasures,
-            DeadLetter letter,
+            DeadLetter received,
             boolean mayBeRepeat,
             Instant now)
             throws SQLException {
+        DeadLetter letter = received.storableIn(transaction);
         byte[] properties = WireProperties.write(letter.properties());
         if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
             rows.store(transaction, letter, mayBeRepeat);

@@ -13,6 +13,12 @@ final class History {
     /** The number of characters that are kept. */
     static final int LONGEST = 32_000;
 
+    /**
+     * Selects the column without the rest of an entry that was cut. SQL_ASCII counts bytes, so that rest can begin within
+     * a character, which the server refuses to send.
+     */
+    static final String COLUMN = "substr(history, strpos(history || chr(10), chr(10))) as history";
+
     private History() {}
 
     static String write(List<SagaInstance.HistoryEntry> entries) {

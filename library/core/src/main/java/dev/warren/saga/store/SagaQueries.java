@@ -50,8 +50,8 @@ public record SagaQueries(Programs programs, DataSource database, Clock clock) {
             select %s from /*warren.*/warren_sagas where saga = ? and status = ? and step = ? and (since, key) > (?, ?)
             order by since, key limit ?""";
 
-    private static final String FIND =
-            "select %s, history from /*warren.*/warren_sagas where saga = ? and key = ?".formatted(SagaRows.ALL);
+    private static final String FIND = "select %s, %s from /*warren.*/warren_sagas where saga = ? and key = ?"
+            .formatted(SagaRows.ALL, History.COLUMN);
 
     private static final String AUDIT_LOG =
             "select at, action, step, actor, note from /*warren.*/warren_saga_audit where saga = ? and key = ? order by id";

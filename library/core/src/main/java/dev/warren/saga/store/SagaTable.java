@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.StorableText;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -135,20 +136,20 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
     private void write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
         if (!changes.isEmpty()) {
-            Sql.defer(transaction, sql, arrays(changes));
+            Sql.defer(transaction, sql, arrays(transaction, changes));
         }
     }
 
     /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
     boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
-        if (Sql.update(transaction, INSERT + " on conflict do nothing", arrays(List.of(change))) == 0) {
+        if (Sql.update(transaction, INSERT + " on conflict do nothing", arrays(transaction, List.of(change))) == 0) {
             return false;
         }
         QueuedCalls.save(transaction, List.of(change));
         return true;
     }
 
-    private Object[] arrays(List<Change<StoredSaga>> changes) {
+    private Object[] arrays(Connection transaction, List<Change<StoredSaga>> changes) throws SQLException {
         var sagas = changes.stream().map(Change::after).toList();
         return new Object[] {
             texts(sagas, it -> it.key().saga()),
@@ -164,9 +165,9 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
                             : it.since().plus(program(it).retention())),
             texts(sagas, it -> it.key().subjectColumn(program(it).person(it.state()))),
             texts(changes, SagaTable::changedData),
-            texts(sagas, it -> it.details().progress()),
+            storable(transaction, sagas, it -> it.details().progress()),
             texts(changes, Change::step),
-            texts(sagas, it -> History.write(it.newHistory())),
+            storable(transaction, sagas, it -> History.write(it.newHistory())),
             times(sagas, it -> it.details().timeoutSince()),
             times(sagas, it -> it.details().otherTimer())
         };
@@ -191,6 +192,16 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
             if (next != null) {
                 texts[i] = next.toString();
             }
+        }
+        return new Sql.Values("text", texts);
+    }
+
+    /** For Warren's own JSON, which quotes the messages of exceptions. A saga must be able to record any failure. */
+    private static Sql.Values storable(Connection transaction, List<StoredSaga> rows, Function<StoredSaga, String> json)
+            throws SQLException {
+        var texts = new String[rows.size()];
+        for (int i = 0; i < texts.length; i++) {
+            texts[i] = StorableText.of(transaction, json.apply(rows.get(i)));
         }
         return new Sql.Values("text", texts);
     }
