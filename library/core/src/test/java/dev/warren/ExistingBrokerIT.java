@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -174,6 +176,49 @@ class ExistingBrokerIT {
                 "{'messageId':'3','messageType':['urn:message:Acme:Paid'],'message':{'name':'net','amount':1.10}}");
 
         awaitDone("spring null", "pika null", "net 1.10");
+    }
+
+    @Test
+    void every_json_content_type_is_handled_after_a_dead_letter_and_a_redrive() throws Exception {
+        var broken = new AtomicBoolean(true);
+        var warren = workshop.start(workshop.service()
+                .retries(Paid.class, Retries.times(1, Duration.ofSeconds(1)))
+                .on(Paid.class, (paid, transaction) -> {
+                    if (broken.get()) {
+                        throw new IllegalStateException("out of paper");
+                    }
+                    Workshop.store(transaction, paid.name());
+                }));
+        String type = "application/vnd.acme.paid+json";
+        Map<String, Object> attributes = Map.of(
+                "cloudEvents_specversion", "1.0",
+                "cloudEvents_id", "1",
+                "cloudEvents_source", "/acme",
+                "cloudEvents_type", "com.acme.Paid");
+        String envelope =
+                "{'specversion':'1.0','source':'/acme','type':'com.acme.Paid','datacontenttype':'" + type + "',";
+        var structured = id(null).contentType("application/cloudevents+json");
+        String encoded = Base64.getEncoder()
+                .encodeToString("{\"name\":\"encoded\",\"customer\":\"%s\"}"
+                        .formatted(new UUID(1, 2))
+                        .getBytes(StandardCharsets.UTF_8));
+
+        send("", "workshop.events", id(null).contentType(type).headers(attributes), "{'name':'binary'}");
+        send("", "workshop.events", structured, envelope + "'id':'2','data':{'name':'structured'}}");
+        send("", "workshop.events", structured, envelope + "'id':'3','data_base64':'" + encoded + "'}");
+        send(
+                "",
+                "workshop.events",
+                id(null).contentType("Application/vnd.MassTransit+JSON"),
+                "{'messageId':'4','messageType':['urn:message:Acme:Paid'],'message':{'name':'net'}}");
+
+        List<DeadLetter> letters = workshop.awaitDeadLetters(4);
+        assertThat(letters).extracting(DeadLetter::attempts).containsOnly(2L);
+        broken.set(false);
+        for (DeadLetter letter : letters) {
+            warren.deadLetters().redrive(letter.id(), false, "test");
+        }
+        awaitDone("binary", "structured", "encoded", "net");
     }
 
     @Test

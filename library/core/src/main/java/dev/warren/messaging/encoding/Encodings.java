@@ -3,8 +3,8 @@ package dev.warren.messaging.encoding;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.media.ContentTypes;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
@@ -22,11 +22,10 @@ public final class Encodings {
 
     /** Empty of JSON, and of what is not known. Case, parameters and the old prefix {@code x-} do not count. */
     public static Optional<Encoding> of(@Nullable String contentType) {
-        if (contentType == null || contentType.startsWith(JSON)) {
+        if (contentType == null || ContentTypes.isJson(contentType)) {
             return Optional.empty();
         }
-        String plain =
-                contentType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT).replace("/x-", "/");
+        String plain = ContentTypes.mediaType(contentType).replace("/x-", "/");
         return Loaded.ALL.stream().filter(it -> it.mediaType().equals(plain)).findFirst();
     }
 
@@ -51,10 +50,15 @@ public final class Encodings {
         return Loaded.ALL.stream().map(Encoding::mediaType).collect(Collectors.joining(" or ", JSON + " or ", ""));
     }
 
-    /** The body of an event as JSON, for who only looks at it; empty if it is JSON already or cannot be read. */
+    /** Returns the body of a message as readable JSON in UTF-8; empty if it is that already or cannot be read. */
     public static Optional<byte[]> asJson(BasicProperties properties, byte[] body) {
+        String contentType = properties.getContentType();
+        Optional<byte[]> converted = ContentTypes.toUtf8(contentType, body);
+        if (ContentTypes.isStructuredEvent(contentType)) {
+            return Base64Data.inline(converted.orElse(body)).or(() -> converted);
+        }
         try {
-            return of(properties.getContentType()).map(it -> it.toJson(type(properties), body));
+            return converted.or(() -> of(contentType).map(it -> it.toJson(type(properties), body)));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package dev.warren.messaging.erasure;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -116,7 +117,8 @@ public record Erasures(Privacy privacy) {
                         delivery.envelope(),
                         delivery.properties()
                                 .builder()
-                                .contentType(Encodings.JSON)
+                                .contentType(ContentTypes.afterConversion(
+                                        delivery.properties().getContentType()))
                                 .build(),
                         json))
                 .orElse(delivery);

@@ -3,6 +3,7 @@ package dev.warren.messaging.events;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
@@ -276,7 +277,7 @@ public final class EventMessages<E> {
         }
         requireConsumed(event.getType());
         event = inJson(event);
-        if (!ReceivedEvents.isJson(event.getDataContentType())) {
+        if (!ContentTypes.isJson(event.getDataContentType())) {
             throw new UnreadableMessageException(
                     "content_type must be %s but was %s".formatted(Encodings.inWords(), event.getDataContentType()));
         }
@@ -342,14 +343,18 @@ public final class EventMessages<E> {
     }
 
     /**
-     * The same event with its data as JSON, if that is in another encoding that is known.
+     * The same event with its data as JSON in UTF-8, if that is in another known encoding or charset.
      *
      * @throws UnreadableMessageException if the data is not what its content type says
      */
     public static CloudEvent inJson(CloudEvent event) {
         var sentAs = Encodings.of(event.getDataContentType());
         if (sentAs.isEmpty()) {
-            return event;
+            return ContentTypes.toUtf8(event.getDataContentType(), data(event))
+                    .map(json -> CloudEventBuilder.v1(event)
+                            .withData(ContentTypes.afterConversion(event.getDataContentType()), json)
+                            .build())
+                    .orElse(event);
         }
         try {
             return CloudEventBuilder.v1(event)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.broker.Headers;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class PlainMessage {
 
     PlainMessage(BasicProperties properties, byte[] body) {
         this.properties = properties;
-        this.body = body;
+        this.body = ContentTypes.toUtf8(properties.getContentType(), body).orElse(body);
     }
 
     /** Returns the names that the publisher gave to the message's type. */
@@ -118,7 +119,7 @@ final class PlainMessage {
     }
 
     private boolean isEnvelope() {
-        return String.valueOf(properties.getContentType()).startsWith(MASS_TRANSIT);
+        return ContentTypes.mediaType(properties.getContentType()).equals(MASS_TRANSIT);
     }
 
     private JsonNode tree() {

@@ -1,14 +1,18 @@
 package dev.warren.messaging.events;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.broker.Headers;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
-import io.cloudevents.core.format.EventDeserializationException;
 import io.cloudevents.jackson.JsonFormat;
 import io.cloudevents.rw.CloudEventRWException;
-import java.util.regex.Pattern;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,23 +28,27 @@ final class ReceivedEvents {
     private static final String OTHER_PREFIX = "cloudEvents_";
 
     private static final String VERSION = "specversion";
-    private static final String STRUCTURED = "application/cloudevents+json";
-    private static final Pattern JSON_IN_UTF_8 = Pattern.compile(
-            "\\s*application/json\\s*(;\\s*charset\\s*=\\s*\"?utf-8\"?\\s*)?", Pattern.CASE_INSENSITIVE);
+    private static final String CONTENT_TYPE = "datacontenttype";
 
-    private static final JsonFormat FORMAT = new JsonFormat();
+    /** Decimals must survive the way through a tree unchanged. */
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .addModule(JsonFormat.getCloudEventJacksonModule())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
 
     private ReceivedEvents() {}
 
     /** @throws UnreadableMessageException if it is no event */
     static CloudEvent read(BasicProperties properties, byte[] body) {
         try {
-            return isStructured(properties.getContentType())
-                    ? ofThisVersion(FORMAT.deserialize(body))
+            return ContentTypes.isStructuredEvent(properties.getContentType())
+                    ? structured(ContentTypes.toUtf8(properties.getContentType(), body)
+                            .orElse(body))
                     : binary(properties, body);
-        } catch (EventDeserializationException e) {
+        } catch (IOException e) {
             // What the parser says of a document that is no JSON would quote it.
-            String reason = e.getCause() instanceof MismatchedInputException mismatch
+            String reason = e instanceof MismatchedInputException mismatch
                     ? mismatch.getOriginalMessage()
                     : "the body is not JSON";
             throw new UnreadableMessageException("not a valid CloudEvent: " + reason, e);
@@ -53,31 +61,25 @@ final class ReceivedEvents {
         var headers = Headers.of(properties);
         return headers.containsKey(PREFIX + VERSION)
                 || headers.containsKey(OTHER_PREFIX + VERSION)
-                || isStructured(properties.getContentType());
+                || ContentTypes.isStructuredEvent(properties.getContentType());
     }
 
-    static boolean isJson(@Nullable String contentType) {
-        return JSON.equals(contentType)
-                || contentType != null && JSON_IN_UTF_8.matcher(contentType).matches();
-    }
-
-    private static boolean isStructured(@Nullable String contentType) {
-        // Parameters may follow, and "-batch" would be something else.
-        return contentType != null
-                && contentType.regionMatches(true, 0, STRUCTURED, 0, STRUCTURED.length())
-                && !contentType.startsWith("-", STRUCTURED.length());
-    }
-
-    /** @param event null if the document is {@code null} */
-    private static CloudEvent ofThisVersion(@Nullable CloudEvent event) {
-        if (event == null) {
+    private static CloudEvent structured(byte[] body) throws IOException {
+        ObjectNode document = MAPPER.readValue(body, ObjectNode.class);
+        if (document == null) {
             throw new UnreadableMessageException("not a valid CloudEvent: the body is null");
         }
+        // The SDK recognizes only some JSON types, such as application/json, but reads data without a type as JSON.
+        String declared = document.path(CONTENT_TYPE).textValue();
+        if (ContentTypes.isJson(declared)) {
+            document.remove(CONTENT_TYPE);
+        }
+        CloudEvent event = MAPPER.treeToValue(document, CloudEvent.class);
         checkVersion(event.getSpecVersion().toString());
         // JSON Format, 3.1: what names no type is JSON.
-        return event.getDataContentType() != null
-                ? event
-                : CloudEventBuilder.v1(event).withDataContentType(JSON).build();
+        return CloudEventBuilder.v1(event)
+                .withDataContentType(declared == null ? JSON : declared)
+                .build();
     }
 
     private static CloudEvent binary(BasicProperties properties, byte[] body) {

@@ -2,6 +2,7 @@ package dev.warren.messaging.requests;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import java.util.Arrays;
@@ -27,10 +28,13 @@ public enum Format {
         return mediaType;
     }
 
-    /** Returns the format for a media type, or empty if it is unknown or its module is not on the class path. */
+    /**
+     * Returns the format for a media type, or empty if it is unknown or its module is not on the class path. Case and
+     * parameters do not count, and every subtype that is {@code json} or ends in {@code +json} is JSON.
+     */
     public static Optional<Format> of(@Nullable String mediaType) {
-        String known = JSON.mediaType.equals(mediaType)
-                ? mediaType
+        String known = ContentTypes.isJson(mediaType)
+                ? JSON.mediaType
                 : Encodings.of(mediaType).map(Encoding::mediaType).orElse(null);
         return Arrays.stream(values())
                 .filter(format -> format.mediaType.equals(known))

@@ -10,6 +10,7 @@ import dev.warren.messaging.broker.Headers;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -192,6 +193,22 @@ class EventMessagesTest {
                         p -> p.builder()
                                 .contentType("application/json; charset=UTF-8")
                                 .build()),
+                dialect("a JSON suffix", contentType("application/vnd.acme.order.v2+json")),
+                dialect("JSON of another type", contentType("text/json")),
+                dialect(
+                        "capitals and parameters",
+                        contentType("Application/LD+JSON ; profile=\"a\"; charset=us-ascii")),
+                inCharset("ISO-8859-1", StandardCharsets.ISO_8859_1),
+                inCharset("UTF-16LE", StandardCharsets.UTF_16LE),
+                inCharset("ISO-8859-1", StandardCharsets.UTF_8),
+                structuredData("application/vnd.acme.order+json", "{\"a\":[1]}"),
+                structuredData("Application/JSON ; charset=utf-16", "{\"a\":\"ü\"}"),
+                structuredData("model/gltf+json", "\"a string stays a string\""),
+                structuredData("application/json", "12345678901234567.10"),
+                structured(
+                        "application/cloudevents+json",
+                        "\"datacontenttype\":\"application/vnd.acme+json\",\"data_base64\":\"Nw==\"",
+                        "7"),
                 structured("application/cloudevents+json", "\"data\":{\"a\":[1]}", "{\"a\":[1]}"),
                 structured("application/cloudevents+json; charset=utf-8", "\"data\":7", "7"),
                 structured(
@@ -203,6 +220,25 @@ class EventMessagesTest {
 
     private static Arguments dialect(String how, Change change) {
         return Arguments.of(how, change, BODY, "hello");
+    }
+
+    private static Change contentType(String contentType) {
+        return properties -> properties.builder().contentType(contentType).build();
+    }
+
+    private static Arguments inCharset(String declared, Charset actual) {
+        return Arguments.of(
+                "%s declared as %s".formatted(actual, declared),
+                contentType("application/json; charset=" + declared),
+                "Grüße".getBytes(actual),
+                "Grüße");
+    }
+
+    private static Arguments structuredData(String contentType, String data) {
+        return structured(
+                "application/cloudevents+json",
+                "\"datacontenttype\":\"%s\",\"data\":%s".formatted(contentType, data),
+                data);
     }
 
     /** The whole event is in its body, and nothing but the type of that in its properties. */
@@ -261,6 +297,8 @@ class EventMessagesTest {
                 row("sequence in words", with("sequence", "three"), "cloudEvents:sequence", "three"),
                 row("sequence as a table", with("sequence", Map.of("a", 1)), "cloudEvents:sequence", "a=1"),
                 row("text", p -> p.builder().contentType("text/plain").build(), "content_type", "text/plain"),
+                row("a sequence of documents", contentType("application/json-seq"), "content_type", "json-seq"),
+                row("JSON in a parameter", contentType("text/plain; a=b+json"), "content_type", "text/plain"),
                 row("no content type", p -> p.builder().contentType(null).build(), "content_type", "null"));
     }
 

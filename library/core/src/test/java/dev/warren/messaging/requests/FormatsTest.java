@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FormatsTest {
 
@@ -41,6 +42,12 @@ class FormatsTest {
         assertRefused(format, "[]", "does not match the expected type at $");
         assertRefused(format, "null", "is null");
         assertRefused(format, "{\"number\":3}", "has an invalid value at $: number must be even but was 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application/json; charset=utf-8", "Application/JSON", "text/json", "application/a.b+json"})
+    void every_json_content_type_is_json(String contentType) {
+        assertThat(Format.of(contentType)).contains(Format.JSON);
     }
 
     private void assertRefused(Format format, String json, String reason) {
