@@ -67,6 +67,17 @@ class FeedEventsTest {
         assertThat(events.of(new Entry(7, cbor, json.body()))).isEmpty();
     }
 
+    @Test
+    void json_of_another_type_and_charset_is_given_as_json() {
+        var properties =
+                entry(Map.of(), "").properties().builder().contentType("application/vnd.a.b+json; charset=latin1");
+        var entry = new Entry(7, properties.build(), "{\"a\":\"ü\"}".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(events.of(entry).orElseThrow().block())
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"data\":{\"a\":\"ü\"}");
+    }
+
     private static Entry entry(Map<String, Object> others, String body) {
         var headers = new HashMap<String, Object>(Map.of(
                 "cloudEvents:specversion", "1.0",

@@ -1,7 +1,7 @@
 package dev.warren.system.replay;
 
-import dev.warren.internal.media.ContentTypes;
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.encoding.Encodings;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -38,7 +38,11 @@ public record Told(BasicProperties properties, byte[] body) {
     public Told inJson() {
         return Encodings.asJson(properties, body)
                 .map(json -> new Told(
-                        properties.builder().contentType(ContentTypes.afterConversion(properties.getContentType())).build(), json))
+                        properties
+                                .builder()
+                                .contentType(ContentTypes.afterConversion(properties.getContentType()))
+                                .build(),
+                        json))
                 .orElse(this);
     }
 }
