@@ -43,13 +43,17 @@ public final class RabbitAdmin {
     /** A vhost is made and deleted queue by queue, each flushed to disk, and behind the changes of others. */
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private final URI uri;
+    private final ManagementUri address;
     private final String user;
     private final String password;
 
-    /** @param uri the management API without credentials and without {@code /api}, such as http://127.0.0.1:15672 */
+    /**
+     * @param uri the management API with its path prefix, if any, such as http://127.0.0.1:15672; a login in it is ignored
+     * @param user empty if the password is an OAuth 2 token
+     * @throws LocalException {@code BROKER_ADMIN_URI} if the URI has another form
+     */
     public RabbitAdmin(URI uri, String user, String password) {
-        this.uri = uri;
+        this.address = ManagementUri.of(uri);
         this.user = user;
         this.password = password;
     }
@@ -59,24 +63,20 @@ public final class RabbitAdmin {
      * @throws LocalException {@code BROKER_ADMIN_URI} when it names no user and password
      */
     public static RabbitAdmin of(URI uri) {
-        String[] credentials = uri.getRawUserInfo() == null
-                ? new String[0]
-                : uri.getRawUserInfo().split(":", 2);
-        if (credentials.length != 2 || uri.getHost() == null) {
+        var parts = ManagementUri.of(uri);
+        String[] credentials = parts.login().split(":", 2);
+        if (credentials.length != 2) {
             throw new LocalException(
                     "BROKER_ADMIN_URI",
                     "the management URI must have the form http://user:password@host:15672"
-                            + " but lacks the user, password or host; its host is "
-                            + uri.getHost());
+                            + " but lacks the user or password; its host is " + parts.host());
         }
-        int port = uri.getPort() >= 0 ? uri.getPort() : 15672;
-        URI plain = URI.create(uri.getScheme() + "://" + uri.getHost() + ":" + port);
-        return new RabbitAdmin(plain, decoded(credentials[0]), decoded(credentials[1]));
+        return new RabbitAdmin(parts.base(":15672"), decoded(credentials[0]), decoded(credentials[1]));
     }
 
     /** The management API without credentials. */
     public URI uri() {
-        return uri;
+        return address.base("");
     }
 
     public String user() {
@@ -116,7 +116,10 @@ public final class RabbitAdmin {
     /** Makes the vhost unless it is there, and gives this user all rights on it. */
     public void createVhost(String vhost) {
         put("vhosts/" + encoded(vhost), Map.of());
-        grant(user, vhost, ".*", ".*", ".*");
+        // The permissions of a token are in its scopes.
+        if (!user.isEmpty()) {
+            grant(user, vhost, ".*", ".*", ".*");
+        }
     }
 
     /** Deletes the vhost with everything in it; that it is not there is fine. */
@@ -233,16 +236,14 @@ public final class RabbitAdmin {
     }
 
     private JsonNode send(String method, String path, HttpRequest.BodyPublisher body) {
-        URI target = URI.create(uri + "/api/" + path);
-        String basic = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
-        HttpRequest request = HttpRequest.newBuilder(target)
-                .timeout(method.equals("GET") ? USUAL : LONG)
-                .header("Authorization", "Basic " + basic)
-                .header("Content-Type", "application/json")
-                .method(method, body)
-                .build();
+        URI target = address.resource(path);
         try {
-            var response = exchange(request);
+            var response = exchange(HttpRequest.newBuilder(address.reachable(path))
+                    .timeout(method.equals("GET") ? USUAL : LONG)
+                    .header("Authorization", authorization())
+                    .header("Content-Type", "application/json")
+                    .method(method, body)
+                    .build());
             if (response.statusCode() >= 300) {
                 throw new RabbitAdminException(method + " " + target, response.statusCode(), response.body());
             }
@@ -253,6 +254,14 @@ public final class RabbitAdmin {
             Thread.currentThread().interrupt();
             throw new RabbitAdminException(method + " " + target, e);
         }
+    }
+
+    private String authorization() {
+        // Only a well-formed token, because the error for an illegal header would quote it.
+        return user.isEmpty() && password.matches("[\\w.~+/-]+=*")
+                ? "Bearer " + password
+                : "Basic "
+                        + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The broker closes a connection whose request it has refused without reading; whoever comes next finds out, and comes again. */

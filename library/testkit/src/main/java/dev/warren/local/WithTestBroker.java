@@ -131,7 +131,7 @@ public final class WithTestBroker {
                 prefix + "AMQP_URI",
                 "amqp://" + credentials + "@" + broker.host() + ":" + broker.port(),
                 prefix + "AMQP_ADMIN_URI",
-                "http://" + credentials + "@" + management.getHost() + ":" + management.getPort());
+                management.toString().replace("://", "://" + credentials + "@"));
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class TopologyCommand extends WritingCommand {
             description = "Import the definitions through the management API at this URL. Requires"
                     + " --passwords and the environment variables WARREN_AMQP_ADMIN_USER and"
                     + " WARREN_AMQP_ADMIN_PASSWORD.")
-    private URI management;
+    private String management;
 
     @Option(
             names = "--passwords",
@@ -73,7 +74,7 @@ public final class TopologyCommand extends WritingCommand {
                 throw new LocalException("BAD_OPTION", "--import requires --passwords FOLDER");
             }
             var admin = new RabbitAdmin(
-                    management, required("WARREN_AMQP_ADMIN_USER"), required("WARREN_AMQP_ADMIN_PASSWORD"));
+                    managementUri(), required("WARREN_AMQP_ADMIN_USER"), required("WARREN_AMQP_ADMIN_PASSWORD"));
             requireNodes(admin);
             admin.createVhost(SystemTopology.VHOST);
             // As they were written: a container has no sources.
@@ -81,12 +82,22 @@ public final class TopologyCommand extends WritingCommand {
             if (!guests.isEmpty()) {
                 complete(admin, SystemTopology.definitions(SystemTopology.VHOST, guests));
             }
-            out().println("Imported the definitions into " + management);
+            out().println("Imported the definitions into " + admin.uri());
         }
         if (file == null && management == null) {
             throw new LocalException("BAD_OPTION", "specify --write FILE or --import URL");
         }
         return 0;
+    }
+
+    /** The error of picocli's own conversion would show a password in the URL. */
+    private URI managementUri() {
+        try {
+            return new URI(management);
+        } catch (URISyntaxException e) {
+            throw new LocalException(
+                    "BAD_OPTION", "--import requires a URL such as http://host:15672: " + e.getReason());
+        }
     }
 
     private void complete(RabbitAdmin admin, String definitions) {
