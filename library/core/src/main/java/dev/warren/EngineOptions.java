@@ -3,6 +3,7 @@ package dev.warren;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.check.Deployment;
+import dev.warren.internal.management.ManagementAddress;
 import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Messaging.Infrastructure;
@@ -70,6 +71,10 @@ final class EngineOptions {
     }
 
     void set(String setting, Object value) {
+        if (setting.equals(ManagementAddress.SETTING)) {
+            settings.put(setting, ManagementAddress.uris(value));
+            return;
+        }
         var type = Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .filter(known -> known.name().equals(setting))

@@ -12,6 +12,7 @@ import dev.warren.internal.health.HealthSettings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.StoredWork;
 import dev.warren.internal.health.Unfinished.Kind;
+import dev.warren.internal.management.ManagementAddress;
 import dev.warren.internal.runtime.BrokerConnector;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.internal.schema.Schema;
@@ -279,7 +280,12 @@ public final class Messaging implements AutoCloseable {
         }
         ConnectionFactory broker = infrastructure.broker();
         var management = new Management(
-                configuration.managementUri(), broker.getVirtualHost(), broker.getUsername(), broker.getPassword());
+                ManagementAddress.all(configuration.managementUri()).stream()
+                        .map(ManagementAddress::base)
+                        .toList(),
+                broker.getVirtualHost(),
+                broker.getUsername(),
+                broker.getPassword());
         Optional<Bindings.Declarer> declarer = declaration.map(it -> it::declareMissing);
         bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
         connector = new BrokerConnector(broker, infrastructure.nodes(), declaration.orElse(null), bindings);

@@ -3,6 +3,7 @@ package dev.warren.micronaut;
 import com.rabbitmq.client.Address;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.internal.management.ManagementAddress;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
@@ -98,7 +99,10 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
 
     /** Micronaut reports a value that it cannot convert as absent, which would select the default. */
     private Object valueOf(Settings.Known setting) {
-        Argument<?> type = Argument.of(setting.type());
+        // Warren parses the management URIs itself, so that no error shows their passwords.
+        Argument<?> type = setting.name().equals(ManagementAddress.SETTING)
+                ? Argument.listOf(String.class)
+                : Argument.of(setting.type());
         return context.getProperty(setting.name(), type)
                 .orElseThrow(() -> new IllegalStateException("%s must be of type %s but was %s"
                         .formatted(

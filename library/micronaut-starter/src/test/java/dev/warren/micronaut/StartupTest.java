@@ -159,6 +159,7 @@ class StartupTest {
             listener | none | Warren needs a PostgreSQL data source
             warren.enabled | flase | warren.enabled must be true or false but was "flase"
             messaging.batch-size | many | messaging.batch-size must be of type int but was many
+            messaging.management-uri | http://me:100%@broker | messaging.management-uri must have the form
             micronaut.application.name | '' | micronaut.application.name must be set
             """)
     void a_mistake_stops_the_application_with_the_reason(String property, String value, String reason) {

@@ -4,6 +4,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.internal.listener.Listener;
 import dev.warren.internal.listener.ListenerTransaction;
+import dev.warren.internal.management.ManagementAddress;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
@@ -48,10 +49,17 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .forEach(setting -> properties
-                        .bind(setting.name(), Bindable.of(ResolvableType.forType(setting.type())))
+                        .bind(setting.name(), bindable(setting))
                         .ifBound(value -> builder.set(setting.name(), value)));
         all(WarrenCustomizer.class).forEach(it -> it.customize(builder));
         return builder;
+    }
+
+    /** Warren parses the management URIs itself, because Spring's errors would show their passwords. */
+    private static Bindable<?> bindable(Settings.Known setting) {
+        return setting.name().equals(ManagementAddress.SETTING)
+                ? Bindable.listOf(String.class)
+                : Bindable.of(ResolvableType.forType(setting.type()));
     }
 
     private String name(String defaultName) {

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.management.ManagementApi;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
@@ -14,6 +15,7 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.topology.TopologySettings;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
@@ -41,6 +43,11 @@ public record Deployment(
 
     MessagingConfiguration configuration() {
         return Settings.read(MessagingConfiguration.class, settings);
+    }
+
+    /** @throws IllegalArgumentException if a URI of the management API cannot work */
+    ManagementApi managementApi() {
+        return new ManagementApi(configuration().managementUri(), broker, Duration.ofMillis(REPLY_MILLIS));
     }
 
     HandlerSettings handlerSettings() {

@@ -61,16 +61,15 @@ public final class DeploymentCheck {
     }
 
     private void managementApi() throws InterruptedException {
-        if (deployment.configuration().managementUri().isEmpty()) {
+        var api = deployment.managementApi();
+        if (!api.isConfigured()) {
             findings.notChecked("the broker's policies and limits", "messaging.management-uri is not set");
             return;
         }
-        try (var api = new ManagementApi(deployment)) {
-            var limits = new LimitCheck(deployment, api);
-            findings.run(PolicyCheck.SUBJECT, timeout, it -> PolicyCheck.run(deployment, api, it));
-            findings.run("the limits of the virtual host", timeout, limits::ofVhost);
-            findings.run("the limits of the broker user", timeout, limits::ofUser);
-        }
+        var limits = new LimitCheck(deployment, api);
+        findings.run(PolicyCheck.SUBJECT, timeout, it -> PolicyCheck.run(deployment, api, it));
+        findings.run("the limits of the virtual host", timeout, limits::ofVhost);
+        findings.run("the limits of the broker user", timeout, limits::ofUser);
     }
 
     /** Leaves time to report what was read. */

@@ -1,6 +1,7 @@
 package dev.warren.internal.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.internal.management.ManagementApi;
 import dev.warren.messaging.Participant;
 import java.io.IOException;
 
@@ -35,9 +36,13 @@ record LimitCheck(Deployment deployment, ManagementApi api) {
     }
 
     void ofUser(Findings findings) throws IOException, InterruptedException {
-        String user = deployment.broker().getUsername();
+        String user = api.brokerUser().orElse(null);
+        // Only the users in the broker's own database have limits, and not those of OAuth 2 or LDAP.
+        if (user == null) {
+            return;
+        }
         JsonNode limits =
-                api.get("user-limits/" + ManagementApi.encoded(user)).path(0).path("value");
+                api.find("user-limits/" + ManagementApi.encoded(user)).path(0).path("value");
         Participant service = deployment.service();
         int channels = service.queues().size() + service.routes().queues().size() + OTHER_CHANNELS;
         require("user " + user, limits, "max-connections", connections(), findings);

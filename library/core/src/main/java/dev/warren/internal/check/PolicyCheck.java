@@ -2,6 +2,7 @@ package dev.warren.internal.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.internal.check.QueueSettings.Value;
+import dev.warren.internal.management.ManagementApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

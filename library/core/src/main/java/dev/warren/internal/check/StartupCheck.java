@@ -3,6 +3,7 @@ package dev.warren.internal.check;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.log.ProblemLog;
+import dev.warren.internal.management.ManagementApi;
 import dev.warren.messaging.broker.Waits;
 import java.time.Duration;
 import java.util.Collections;
@@ -22,14 +23,14 @@ public final class StartupCheck {
     private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(30);
 
     private final Deployment deployment;
-    private final boolean hasManagementApi;
+    private final ManagementApi api;
     private final Thread watcher = Waits.thread("policies", this::watch);
     private final CompletableFuture<String> closed = new CompletableFuture<>();
     private volatile String policies = "not checked yet";
 
     public StartupCheck(Deployment deployment) {
         this.deployment = deployment;
-        hasManagementApi = !deployment.configuration().managementUri().isEmpty();
+        api = deployment.managementApi();
     }
 
     /**
@@ -55,7 +56,7 @@ public final class StartupCheck {
 
     /** Only warns, because the migrations have already refused a database that cannot work. */
     public void afterMigrations() throws InterruptedException {
-        if (hasManagementApi) {
+        if (api.isConfigured()) {
             watcher.start();
         }
         var findings = new Findings();
@@ -72,28 +73,26 @@ public final class StartupCheck {
     private void watch() throws InterruptedException {
         var problems = new ProblemLog(log);
         Duration interval = Collections.min(List.of(deployment.configuration().bindingsInterval(), LONGEST_INTERVAL));
-        try (var api = new ManagementApi(deployment)) {
-            do {
-                var findings = new Findings();
-                findings.attempt(PolicyCheck.SUBJECT, it -> PolicyCheck.run(deployment, api, it));
-                String found = findings.lines().isEmpty() ? "up" : String.join("; ", findings.lines());
-                if (!found.equals(policies)) {
-                    problems.ended(policies, "The result of the check of the broker's policies has changed");
-                }
-                if (!findings.lines().isEmpty()) {
-                    String advice = findings.has("NOT_CHECKED")
-                            ? ". The check will be retried; if this persists, check access to the management API"
-                            : "";
-                    problems.occurred(found, found + advice);
-                }
-                policies = found;
-            } while (!Waits.happens(closed, interval));
-        }
+        do {
+            var findings = new Findings();
+            findings.attempt(PolicyCheck.SUBJECT, it -> PolicyCheck.run(deployment, api, it));
+            String found = findings.lines().isEmpty() ? "up" : String.join("; ", findings.lines());
+            if (!found.equals(policies)) {
+                problems.ended(policies, "The result of the check of the broker's policies has changed");
+            }
+            if (!findings.lines().isEmpty()) {
+                String advice = findings.has("NOT_CHECKED")
+                        ? ". The check will be retried; if this persists, check access to the management API"
+                        : "";
+                problems.occurred(found, found + advice);
+            }
+            policies = found;
+        } while (!Waits.happens(closed, interval));
     }
 
     /** Adds the latest result of the check of the policies, if the management API is configured. */
     public void describe(Map<String, Object> health) {
-        if (hasManagementApi) {
+        if (api.isConfigured()) {
             health.put("policies", policies);
         }
     }

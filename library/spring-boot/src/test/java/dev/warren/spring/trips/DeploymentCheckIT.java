@@ -3,6 +3,7 @@ package dev.warren.spring.trips;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.RabbitAdmin;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.spring.WarrenTester;
@@ -43,6 +44,38 @@ class DeploymentCheckIT {
                             .asString()
                             .contains("QUEUE_EXPIRY", "agency.handler.");
                 });
+    }
+
+    @Test
+    void the_management_uri_may_have_a_percent_encoded_login(DataSource production, TestVhost vhost) {
+        String user = vhost.name() + "@acme";
+        var admin = vhost.admin();
+        admin.putUser(user, "p/ä,+%", "management");
+        try {
+            admin.grant(user, vhost.name(), "", "", "");
+            String login = "//%s:%s@".formatted(RabbitAdmin.encoded(user), RabbitAdmin.encoded("p/ä,+%"));
+            TripsTest.withSagas()
+                    .withPropertyValues(
+                            "spring.application.name=agency",
+                            "messaging.management-uri=" + admin.uri().toString().replace("//", login))
+                    .run(context -> assertThat(context.getBean(WarrenTester.class)
+                                    .check(service -> service.database(production)
+                                            .broker(vhost.amqpUri().toString())))
+                            .isEmpty());
+        } finally {
+            admin.deleteUser(user);
+        }
+    }
+
+    @Test
+    void an_invalid_management_uri_is_refused_without_its_password() {
+        TripsTest.withSagas()
+                .withPropertyValues("spring.application.name=agency", "messaging.management-uri=://me:hidden^@broker")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContaining("messaging.management-uri must have the form")
+                        .hasMessageNotContaining("hidden"));
     }
 
     @Test
