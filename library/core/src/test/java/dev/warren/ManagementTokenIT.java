@@ -114,6 +114,26 @@ class ManagementTokenIT {
     }
 
     @Test
+    void a_lost_binding_is_reported_with_a_token_that_was_renewed_after_the_start() throws Exception {
+        tokens.current = token(HOUR, "none");
+        workshop.start(service().set("messaging.bindings-interval", Duration.ofMillis(200)));
+        tokens.refresh();
+
+        try (var connection = broker.newConnection();
+                var channel = connection.createChannel()) {
+            // A removal between the listing and the binding is not counted, so it is repeated.
+            await().until(() -> {
+                channel.queueUnbind("workshop.events", "workshop.events", "workshop.job.v1");
+                return workshop.meters
+                                .get("warren.bindings.repaired")
+                                .functionCounter()
+                                .count()
+                        > 0;
+            });
+        }
+    }
+
+    @Test
     void a_password_is_reported_as_disabled() throws Exception {
         admin.putUser("reader", "hidden", "management");
         var uri = URI.create(management.toString().replace("://", "://reader:hidden@"));

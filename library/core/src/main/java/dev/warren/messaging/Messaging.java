@@ -12,7 +12,6 @@ import dev.warren.internal.health.HealthSettings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.StoredWork;
 import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.internal.management.ManagementAddress;
 import dev.warren.internal.runtime.BrokerConnector;
 import dev.warren.internal.runtime.Resources;
 import dev.warren.internal.schema.Schema;
@@ -23,7 +22,6 @@ import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Bindings;
-import dev.warren.messaging.broker.Bindings.Management;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.database.Transactions;
@@ -279,15 +277,9 @@ public final class Messaging implements AutoCloseable {
             declaration = Optional.of(new Declaration(participant, contract, topology.journal()));
         }
         ConnectionFactory broker = infrastructure.broker();
-        var management = new Management(
-                ManagementAddress.all(configuration.managementUri()).stream()
-                        .map(ManagementAddress::base)
-                        .toList(),
-                broker.getVirtualHost(),
-                broker.getUsername(),
-                broker.getPassword());
         Optional<Bindings.Declarer> declarer = declaration.map(it -> it::declareMissing);
-        bindings = new Bindings(participant, management, configuration.bindingsInterval(), clock, declarer);
+        bindings = new Bindings(
+                participant, configuration.managementUri(), broker, configuration.bindingsInterval(), clock, declarer);
         connector = new BrokerConnector(broker, infrastructure.nodes(), declaration.orElse(null), bindings);
         links = new Links(connector.link(name + " publishes", topology.journal()), connector.link(name + " consumes"));
         var machine = new Machine.Real(clock, infrastructure.tracing());

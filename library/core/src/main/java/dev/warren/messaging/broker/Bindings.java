@@ -3,28 +3,22 @@ package dev.warren.messaging.broker;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.internal.management.ManagementApi;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Participant.Binding;
-import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,12 +51,9 @@ public final class Bindings implements Upkeep {
     }
 
     private final Participant participant;
-    private final Management management;
+    private final ManagementApi management;
     private final Duration interval;
     private final InstantSource clock;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
-    private final ObjectMapper json = new ObjectMapper();
     private final AtomicLong repaired = new AtomicLong();
 
     private final Optional<Declarer> declarer;
@@ -88,11 +79,35 @@ public final class Bindings implements Upkeep {
             Duration interval,
             InstantSource clock,
             Optional<Declarer> declarer) {
+        this(participant, management.nodes(), connections(management), interval, clock, declarer);
+    }
+
+    /**
+     * @param managementUris empty if missing bindings are not to be reported
+     * @param broker has the virtual host and the login, which is read for each request because it can change
+     */
+    public Bindings(
+            Participant participant,
+            List<URI> managementUris,
+            ConnectionFactory broker,
+            Duration interval,
+            InstantSource clock,
+            Optional<Declarer> declarer) {
         this.declarer = declarer;
         this.participant = participant;
-        this.management = management;
+        this.management = new ManagementApi(managementUris, broker, TIMEOUT);
         this.interval = interval;
         this.clock = clock;
+    }
+
+    private static ConnectionFactory connections(Management management) {
+        var factory = new ConnectionFactory();
+        if (!management.nodes().isEmpty()) {
+            factory.setVirtualHost(management.virtualHost());
+            factory.setUsername(management.username());
+            factory.setPassword(management.password());
+        }
+        return factory;
     }
 
     public void measure(MeterRegistry meters) {
@@ -250,55 +265,22 @@ public final class Bindings implements Upkeep {
 
     /** Empty if it cannot be told. */
     private Optional<Set<Binding>> missing() throws InterruptedException {
-        if (management.nodes().isEmpty()) {
+        if (!management.isConfigured()) {
             return Optional.empty();
         }
         try {
-            JsonNode present = fetch(management);
+            JsonNode present = management.get(
+                    management.inVhost("queues") + "/" + ManagementApi.encoded(participant.queue()) + "/bindings");
             var missing = new HashSet<>(participant.bindings(participant.queue()));
             present.forEach(b -> missing.remove(
                     new Binding(b.path("source").asText(), b.path("routing_key").asText())));
             return Optional.of(missing);
         } catch (IOException e) {
-            String reason = UntrustedPeerException.of("the management API at one of " + management.nodes(), e)
-                    .map(Throwable::getMessage)
-                    .orElseGet(e::getMessage);
             log.warn(
                     "Could not check for missing bindings, so all bindings are declared again: {}. A lost binding is"
                             + " restored without being reported. If this repeats, check access to the management API",
-                    reason);
+                    e.getMessage());
             return Optional.empty();
         }
-    }
-
-    private JsonNode fetch(Management api) throws IOException, InterruptedException {
-        for (var nodes = api.nodes().iterator(); ; ) {
-            try {
-                return fetch(nodes.next(), api);
-            } catch (IOException e) {
-                if (!nodes.hasNext()) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private JsonNode fetch(URI node, Management api) throws IOException, InterruptedException {
-        var path = "/api/queues/%s/%s/bindings".formatted(encoded(api.virtualHost()), encoded(participant.queue()));
-        var credentials = Base64.getEncoder()
-                .encodeToString((api.username() + ":" + api.password()).getBytes(StandardCharsets.UTF_8));
-        var request = HttpRequest.newBuilder(node.resolve(path))
-                .timeout(TIMEOUT)
-                .header("Authorization", "Basic " + credentials)
-                .build();
-        var response = http.send(request, BodyHandlers.ofByteArray());
-        if (response.statusCode() != 200) {
-            throw new IOException("%s returned HTTP status %s".formatted(request.uri(), response.statusCode()));
-        }
-        return json.readTree(response.body());
-    }
-
-    private static String encoded(String segment) {
-        return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }
