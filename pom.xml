@@ -678,6 +678,7 @@
                         <sourceFileIncludes>${api.sources}</sourceFileIncludes>
                         <doclint>all,-missing</doclint>
                         <quiet>true</quiet>
+                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
                         <!-- On the class path: two jars for mail share their packages. -->
                         <legacyMode>true</legacyMode>
                     </configuration>
@@ -1103,7 +1104,6 @@
                             <additionalOptions>-sourcepath '${project.build.sourceDirectory}${path.separator}${project.basedir}/src/main/deprecated'</additionalOptions>
                             <show>${api.visibility}</show>
                             <bottom>Warren ${project.version}</bottom>
-                            <disableNoFonts>true</disableNoFonts>
                             <detectOfflineLinks>false</detectOfflineLinks>
                         </configuration>
                         <executions>
