@@ -87,10 +87,20 @@ class RawRequestsTest {
     }
 
     @Test
-    void of_two_ways_to_tell_the_length_one_is_passed_on() {
+    void a_request_that_states_its_length_in_two_ways_is_refused() {
         ownerSays("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
 
-        ask(post + "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n");
+        String request = post + "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n";
+
+        assertThat(Wire.ask(server.getPort(), request, false)).startsWith("HTTP/1.1 400");
+        assertThat(owner.heads()).isEmpty();
+    }
+
+    @Test
+    void a_chunked_request_is_passed_on_with_its_length() {
+        ownerSays("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+
+        ask(post + "Transfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n");
 
         assertThat(head()).containsOnlyOnce("content-length: 2\r\n").doesNotContain("transfer-encoding");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.local.Command;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.NeedsNoSystem;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -138,6 +139,19 @@ class ReleaseIT {
                 .isSubsetOf(artifacts());
     }
 
+    /** Maven silently leaves out resources whose folder is missing from the copy that the release is built in. */
+    @Test
+    void a_jar_has_the_same_resources_as_the_one_that_is_tested() {
+        List<Path> tested = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(jar -> jar.startsWith(PROJECT) && jars().contains(artifactOf(jar)))
+                .toList();
+
+        assertThat(tested).map(ReleaseIT::artifactOf).contains("warren-messaging", "warren-testkit");
+        assertThat(tested).allSatisfy(jar -> assertThat(resources(published(artifactOf(jar)).sibling(".jar")))
+                .containsExactlyInAnyOrderElementsOf(resources(jar)));
+    }
+
     @ParameterizedTest
     @MethodSource("jars")
     void a_jar_has_the_source_of_every_class(String artifact) throws IOException {
@@ -234,6 +248,14 @@ class ReleaseIT {
         try (var zip = new ZipFile(jar.toFile())) {
             return zip.stream().map(ZipEntry::getName).toList();
         }
+    }
+
+    private static List<String> resources(Path jar) throws IOException {
+        return entries(jar).stream().filter(it -> !it.endsWith("/") && !it.endsWith(".class")).toList();
+    }
+
+    private static String artifactOf(Path jar) {
+        return jar.getFileName().toString().replaceFirst("\\.jar$", "");
     }
 
     private static String checksum(String algorithm, Path file) throws Exception {
