@@ -50,15 +50,10 @@ public final class Encodings {
         return Loaded.ALL.stream().map(Encoding::mediaType).collect(Collectors.joining(" or ", JSON + " or ", ""));
     }
 
-    /** Returns the body of a message as readable JSON in UTF-8; empty if it is that already or cannot be read. */
+    /** The body of an event as JSON, for who only looks at it; empty if it is JSON already or cannot be read. */
     public static Optional<byte[]> asJson(BasicProperties properties, byte[] body) {
-        String contentType = properties.getContentType();
-        Optional<byte[]> converted = ContentTypes.toUtf8(contentType, body);
-        if (ContentTypes.isStructuredEvent(contentType)) {
-            return Base64Data.inline(converted.orElse(body)).or(() -> converted);
-        }
         try {
-            return converted.or(() -> of(contentType).map(it -> it.toJson(type(properties), body)));
+            return of(properties.getContentType()).map(it -> it.toJson(type(properties), body));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }

@@ -3,7 +3,6 @@ package dev.warren.messaging.erasure;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.uuid.Generators;
-import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -117,8 +116,7 @@ public record Erasures(Privacy privacy) {
                         delivery.envelope(),
                         delivery.properties()
                                 .builder()
-                                .contentType(ContentTypes.afterConversion(
-                                        delivery.properties().getContentType()))
+                                .contentType(Encodings.JSON)
                                 .build(),
                         json))
                 .orElse(delivery);

@@ -277,9 +277,10 @@ public final class EventMessages<E> {
         }
         requireConsumed(event.getType());
         event = inJson(event);
-        if (!ContentTypes.isJson(event.getDataContentType())) {
+        if (!ContentTypes.isJsonInUtf8(event.getDataContentType())) {
+            String expected = ContentTypes.isJson(event.getDataContentType()) ? "JSON in UTF-8" : Encodings.inWords();
             throw new UnreadableMessageException(
-                    "content_type must be %s but was %s".formatted(Encodings.inWords(), event.getDataContentType()));
+                    "content_type must be %s but was %s".formatted(expected, event.getDataContentType()));
         }
         return new Heard(
                 id,
@@ -343,18 +344,14 @@ public final class EventMessages<E> {
     }
 
     /**
-     * The same event with its data as JSON in UTF-8, if that is in another known encoding or charset.
+     * The same event with its data as JSON, if that is in another encoding that is known.
      *
      * @throws UnreadableMessageException if the data is not what its content type says
      */
     public static CloudEvent inJson(CloudEvent event) {
         var sentAs = Encodings.of(event.getDataContentType());
         if (sentAs.isEmpty()) {
-            return ContentTypes.toUtf8(event.getDataContentType(), data(event))
-                    .map(json -> CloudEventBuilder.v1(event)
-                            .withData(ContentTypes.afterConversion(event.getDataContentType()), json)
-                            .build())
-                    .orElse(event);
+            return event;
         }
         try {
             return CloudEventBuilder.v1(event)

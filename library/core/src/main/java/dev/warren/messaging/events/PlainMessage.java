@@ -36,7 +36,7 @@ final class PlainMessage {
 
     PlainMessage(BasicProperties properties, byte[] body) {
         this.properties = properties;
-        this.body = ContentTypes.toUtf8(properties.getContentType(), body).orElse(body);
+        this.body = body;
     }
 
     /** Returns the names that the publisher gave to the message's type. */

@@ -1,7 +1,6 @@
 package dev.warren.messaging.events;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,7 +11,9 @@ import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.jackson.JsonFormat;
 import io.cloudevents.rw.CloudEventRWException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,10 @@ final class ReceivedEvents {
 
     private static final String VERSION = "specversion";
     private static final String CONTENT_TYPE = "datacontenttype";
+    private static final String DATA = "data";
 
-    /** Decimals must survive the way through a tree unchanged. */
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(JsonFormat.getCloudEventJacksonModule())
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
     private ReceivedEvents() {}
@@ -43,8 +42,7 @@ final class ReceivedEvents {
     static CloudEvent read(BasicProperties properties, byte[] body) {
         try {
             return ContentTypes.isStructuredEvent(properties.getContentType())
-                    ? structured(ContentTypes.toUtf8(properties.getContentType(), body)
-                            .orElse(body))
+                    ? structured(body)
                     : binary(properties, body);
         } catch (IOException e) {
             // What the parser says of a document that is no JSON would quote it.
@@ -77,9 +75,44 @@ final class ReceivedEvents {
         CloudEvent event = MAPPER.treeToValue(document, CloudEvent.class);
         checkVersion(event.getSpecVersion().toString());
         // JSON Format, 3.1: what names no type is JSON.
-        return CloudEventBuilder.v1(event)
-                .withDataContentType(declared == null ? JSON : declared)
-                .build();
+        String contentType = declared == null ? JSON : declared;
+        var result = CloudEventBuilder.v1(event);
+        if (ContentTypes.isJson(contentType) && document.hasNonNull(DATA)) {
+            return result.withData(ContentTypes.mediaType(contentType), exactData(body))
+                    .build();
+        }
+        return result.withDataContentType(contentType).build();
+    }
+
+    /** Copies the member {@code data} token by token, because a tree would round its numbers. */
+    private static byte[] exactData(byte[] body) throws IOException {
+        var copy = new ByteArrayOutputStream();
+        try (var parser = MAPPER.createParser(body)) {
+            parser.nextToken();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                if (name.equals(DATA)) {
+                    // As in the tree, the last member of that name counts.
+                    copy.reset();
+                    copyValue(parser, copy);
+                } else {
+                    parser.skipChildren();
+                }
+            }
+        }
+        return copy.toByteArray();
+    }
+
+    private static void copyValue(JsonParser parser, OutputStream target) throws IOException {
+        try (var generator = MAPPER.createGenerator(target)) {
+            do {
+                if (parser.currentToken().isNumeric()) {
+                    generator.writeNumber(parser.getText());
+                } else {
+                    generator.copyCurrentEvent(parser);
+                }
+            } while (!generator.getOutputContext().inRoot() && parser.nextToken() != null);
+        }
     }
 
     private static CloudEvent binary(BasicProperties properties, byte[] body) {

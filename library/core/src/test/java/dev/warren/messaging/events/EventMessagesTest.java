@@ -10,7 +10,6 @@ import dev.warren.messaging.broker.Headers;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -198,13 +197,11 @@ class EventMessagesTest {
                 dialect(
                         "capitals and parameters",
                         contentType("Application/LD+JSON ; profile=\"a\"; charset=us-ascii")),
-                inCharset("ISO-8859-1", StandardCharsets.ISO_8859_1),
-                inCharset("UTF-16LE", StandardCharsets.UTF_16LE),
-                inCharset("ISO-8859-1", StandardCharsets.UTF_8),
                 structuredData("application/vnd.acme.order+json", "{\"a\":[1]}"),
                 structuredData("Application/JSON ; charset=utf-16", "{\"a\":\"ü\"}"),
                 structuredData("model/gltf+json", "\"a string stays a string\""),
                 structuredData("application/json", "12345678901234567.10"),
+                structuredData("application/json", "{\"a\":[-0.0,1.5e1,0.00000010],\"data\":{}}"),
                 structured(
                         "application/cloudevents+json",
                         "\"datacontenttype\":\"application/vnd.acme+json\",\"data_base64\":\"Nw==\"",
@@ -224,14 +221,6 @@ class EventMessagesTest {
 
     private static Change contentType(String contentType) {
         return properties -> properties.builder().contentType(contentType).build();
-    }
-
-    private static Arguments inCharset(String declared, Charset actual) {
-        return Arguments.of(
-                "%s declared as %s".formatted(actual, declared),
-                contentType("application/json; charset=" + declared),
-                "Grüße".getBytes(actual),
-                "Grüße");
     }
 
     private static Arguments structuredData(String contentType, String data) {
@@ -298,6 +287,7 @@ class EventMessagesTest {
                 row("sequence as a table", with("sequence", Map.of("a", 1)), "cloudEvents:sequence", "a=1"),
                 row("text", p -> p.builder().contentType("text/plain").build(), "content_type", "text/plain"),
                 row("a sequence of documents", contentType("application/json-seq"), "content_type", "json-seq"),
+                row("another charset", contentType("application/json; charset=GBK"), "content_type", "GBK"),
                 row("JSON in a parameter", contentType("text/plain; a=b+json"), "content_type", "text/plain"),
                 row("no content type", p -> p.builder().contentType(null).build(), "content_type", "null"));
     }

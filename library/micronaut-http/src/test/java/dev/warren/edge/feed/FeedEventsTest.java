@@ -68,10 +68,9 @@ class FeedEventsTest {
     }
 
     @Test
-    void json_of_another_type_and_charset_is_given_as_json() {
-        var properties =
-                entry(Map.of(), "").properties().builder().contentType("application/vnd.a.b+json; charset=latin1");
-        var entry = new Entry(7, properties.build(), "{\"a\":\"ü\"}".getBytes(StandardCharsets.ISO_8859_1));
+    void json_of_another_type_is_given_as_json() {
+        var properties = entry(Map.of(), "").properties().builder().contentType("application/vnd.a.b+json");
+        var entry = new Entry(7, properties.build(), "{\"a\":\"ü\"}".getBytes(StandardCharsets.UTF_8));
 
         assertThat(events.of(entry).orElseThrow().block())
                 .asString(StandardCharsets.UTF_8)

@@ -1,7 +1,6 @@
 package dev.warren.system.replay;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.encoding.Encodings;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -38,11 +37,7 @@ public record Told(BasicProperties properties, byte[] body) {
     public Told inJson() {
         return Encodings.asJson(properties, body)
                 .map(json -> new Told(
-                        properties
-                                .builder()
-                                .contentType(ContentTypes.afterConversion(properties.getContentType()))
-                                .build(),
-                        json))
+                        properties.builder().contentType(Encodings.JSON).build(), json))
                 .orElse(this);
     }
 }

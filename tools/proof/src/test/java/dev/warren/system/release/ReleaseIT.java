@@ -148,8 +148,10 @@ class ReleaseIT {
                 .toList();
 
         assertThat(tested).map(ReleaseIT::artifactOf).contains("warren-messaging", "warren-testkit");
-        assertThat(tested).allSatisfy(jar -> assertThat(resources(published(artifactOf(jar)).sibling(".jar")))
-                .containsExactlyInAnyOrderElementsOf(resources(jar)));
+        assertThat(tested)
+                .allSatisfy(
+                        jar -> assertThat(resources(published(artifactOf(jar)).sibling(".jar")))
+                                .containsExactlyInAnyOrderElementsOf(resources(jar)));
     }
 
     @ParameterizedTest
@@ -251,7 +253,9 @@ class ReleaseIT {
     }
 
     private static List<String> resources(Path jar) throws IOException {
-        return entries(jar).stream().filter(it -> !it.endsWith("/") && !it.endsWith(".class")).toList();
+        return entries(jar).stream()
+                .filter(it -> !it.endsWith("/") && !it.endsWith(".class"))
+                .toList();
     }
 
     private static String artifactOf(Path jar) {
