@@ -17,6 +17,6 @@ for (const [name, content] of files) {
   writeFileSync(path.join(pages, name), content);
 }
 cpSync(path.join(siteFolder, 'target/apidocs'), path.join(pages, 'public/javadoc'), { recursive: true });
-cpSync(path.join(project, 'order-service/src/main/resources/page/icon.svg'), path.join(pages, 'public/icon.svg'));
+cpSync(path.join(project, 'library/console/src/main/resources/dev/warren/console/page/icon.svg'), path.join(pages, 'public/icon.svg'));
 
 await build(siteFolder);
