@@ -33,7 +33,8 @@ export function sitePath(file) {
 export function pagePath(file) {
   if (file === INDEX) return 'index.md';
   if (isFolder(file)) return path.join(sitePath(file), 'index.md');
-  return file.endsWith('.md') ? sitePath(file) : `${sitePath(file)}.md`;
+  // The router would take the ending .html for that of the page itself.
+  return file.endsWith('.md') ? sitePath(file) : `${sitePath(file).replace(/\.html$/, '_html')}.md`;
 }
 
 /** Returns the links and images that point into the project, each with the file and the anchor that it names. */

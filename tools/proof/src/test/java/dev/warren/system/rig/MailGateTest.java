@@ -33,6 +33,7 @@ class MailGateTest {
         socket = new Socket(InetAddress.getLoopbackAddress(), gate.port());
         answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
         assertThat(answers.readLine()).startsWith("220");
+        assertThat(say("HELO client.example.com")).startsWith("250");
     }
 
     @AfterEach
