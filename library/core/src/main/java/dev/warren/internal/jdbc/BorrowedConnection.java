@@ -72,6 +72,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private static BorrowedConnection borrow(DataSource database, @Nullable Boolean autoCommit) throws SQLException {
         var use = ConnectionWatchdog.begin(new Pool(database));
         Connection pooled = null;
+        boolean isChecking = false;
         try {
             pooled = Borrowing.from(database, use.isRepeatable);
             use.obtained(pooled);
@@ -80,12 +81,15 @@ public final class BorrowedConnection implements AutoCloseable {
             borrowed.ownsTransaction = autoCommit != null || borrowed.borrowedAutoCommit || isIdle(pooled);
             if (autoCommit != null) {
                 pooled.setAutoCommit(autoCommit);
+                // A check that fails may leave its transaction open.
+                isChecking = true;
+                Driver.INTERNALS.check(pooled);
             }
             return borrowed;
         } catch (Throwable e) {
             try (use;
                     Connection obtained = pooled) {
-                if (obtained != null && Eviction.isBroken(obtained)) {
+                if (obtained != null && (isChecking || Eviction.isBroken(obtained))) {
                     Eviction.abort(obtained);
                 }
             } catch (SQLException | RuntimeException cleanup) {
@@ -157,6 +161,7 @@ public final class BorrowedConnection implements AutoCloseable {
     /** Returns whether the transaction has not begun, and {@link Driver#executeWithOwnBegin} begins it as the driver would. */
     public static boolean mayBeginInStatement(Connection transaction) throws SQLException {
         return transaction instanceof Watched it
+                && Driver.INTERNALS.allowsOwnBegin()
                 && isIdle(it.owner().pooled)
                 && Driver.isDirect(it.owner().pooled)
                 && mayCommitInStatement(transaction)

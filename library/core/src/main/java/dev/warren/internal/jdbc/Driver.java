@@ -2,18 +2,24 @@ package dev.warren.internal.jdbc;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Arrays;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.core.QueryExecutorBase;
+import org.postgresql.core.TransactionState;
 import org.postgresql.jdbc.AutoSave;
 import org.postgresql.jdbc.PgConnection;
+import org.postgresql.jdbc.PreferQueryMode;
+import org.postgresql.util.ByteStreamWriter;
 import org.slf4j.LoggerFactory;
 
 /** Works with the driver's connection, below any pool. */
@@ -29,47 +35,30 @@ public final class Driver {
         Object run() throws SQLException;
     }
 
-    /** The driver holds this lock during each round trip. It has no API that tells whether a connection is waiting. */
-    private static final Optional<Field> LOCK = findLock();
+    static final Internals INTERNALS = new Internals("lock", "org.postgresql.core.PGStream");
 
     private Driver() {}
 
-    private static Optional<Field> findLock() {
-        try {
-            Field lock = QueryExecutorBase.class.getDeclaredField("lock");
-            lock.getType().asSubclass(ReentrantLock.class);
-            lock.setAccessible(true);
-            return Optional.of(lock);
-        } catch (NoSuchFieldException | RuntimeException e) {
-            LoggerFactory.getLogger(ConnectionWatchdog.class)
-                    .warn(
-                            "Half-open connections cannot be detected with this version of the PostgreSQL driver."
-                                    + " Use version 42.7, or add socketTimeout to the JDBC URL. Cause: {}",
-                            e.toString());
-            return Optional.empty();
-        }
-    }
-
-    /** Returns whether the connection is in a round trip. Never blocks. */
+    /** Returns whether the connection is known to be in a round trip. Never blocks. */
     static boolean isWaiting(PgConnection connection) {
-        return lockOf(connection).filter(ReentrantLock::isLocked).isPresent();
+        return INTERNALS.waitingThread(connection) != null;
     }
 
-    /** A lock reveals only the name of its owner. */
     static boolean isWaitingOn(PgConnection connection, Thread thread) {
-        return lockOf(connection)
-                .filter(it -> it.toString().endsWith("[Locked by thread " + thread.getName() + "]"))
-                .isPresent();
+        return thread.equals(INTERNALS.waitingThread(connection));
     }
 
-    private static Optional<ReentrantLock> lockOf(PgConnection connection) {
-        return LOCK.map(field -> {
-            try {
-                return (ReentrantLock) field.get(connection.getQueryExecutor());
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException("Internal error: cannot read the accessible field " + field, e);
+    /** Like {@link Connection#abort}, which older drivers refuse on Java 24 and newer. */
+    static void abort(Connection connection) throws SQLException {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SecurityException e) {
+            PgConnection physical = physical(connection);
+            if (physical == null) {
+                throw e;
             }
-        });
+            physical.getQueryExecutor().abort();
+        }
     }
 
     /** With {@code autosave}, the driver surrounds each statement with a savepoint, which a commit in between would destroy. */
@@ -121,5 +110,134 @@ public final class Driver {
     static @Nullable PgConnection physical(Connection connection) throws SQLException {
         Object unwrapped = connection.isWrapperFor(PgConnection.class) ? connection.unwrap(PgConnection.class) : null;
         return unwrapped instanceof PgConnection driver ? driver : null;
+    }
+
+    /**
+     * What Warren assumes about the driver where it has no API. An assumption that turns out to be false is logged and no
+     * longer used. Thread-safe.
+     */
+    static final class Internals {
+        private final String senderClass;
+
+        /** Returns the owner of the lock that the driver holds during each round trip. */
+        private volatile @Nullable MethodHandle lockOwner;
+
+        private volatile boolean showsSending = true;
+        private volatile boolean allowsOwnBegin;
+        private volatile boolean isChecked;
+
+        /** @param senderClass whose methods {@code send…} are on a thread's stack while it sends a statement */
+        Internals(String lockField, String senderClass) {
+            this.senderClass = senderClass;
+            try {
+                Field lock = QueryExecutorBase.class.getDeclaredField(lockField);
+                var lookup = MethodHandles.privateLookupIn(lock.getType(), MethodHandles.lookup());
+                lock.setAccessible(true);
+                lockOwner = MethodHandles.filterReturnValue(
+                        lookup.unreflectGetter(lock),
+                        lookup.findVirtual(lock.getType(), "getOwner", MethodType.methodType(Thread.class)));
+            } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+                giveUpLock(e.toString());
+            }
+        }
+
+        /** Returns null if the connection is not in a round trip, or if that is unknown. Never blocks. */
+        @Nullable
+        Thread waitingThread(PgConnection connection) {
+            MethodHandle owner = lockOwner;
+            try {
+                return owner == null ? null : (Thread) owner.invoke(connection.getQueryExecutor());
+            } catch (Error e) {
+                throw e;
+            } catch (Throwable e) {
+                giveUpLock(e.toString());
+                return null;
+            }
+        }
+
+        /** Returns true if the thread is sending a statement, or if that is unknown. */
+        boolean mayBeSending(Thread thread) {
+            return !showsSending
+                    || Arrays.stream(thread.getStackTrace())
+                            .anyMatch(frame -> frame.getClassName().equals(senderClass)
+                                    && frame.getMethodName().startsWith("send"));
+        }
+
+        /** Returns whether {@link #executeWithOwnBegin} is known to leave its transaction open. */
+        boolean allowsOwnBegin() {
+            return allowsOwnBegin;
+        }
+
+        /** Tries the assumptions, once, on a connection that has auto-commit off and no transaction. Leaves it so. */
+        void check(Connection connection) throws SQLException {
+            PgConnection driver = isChecked ? null : physical(connection);
+            if (driver == null || driver.getAutoCommit() || driver.getTransactionState() != TransactionState.IDLE) {
+                return;
+            }
+            try (var begin = driver.prepareStatement("begin")) {
+                executeWithOwnBegin(begin);
+            }
+            // JDBC allows a driver to commit whenever the auto-commit mode changes.
+            boolean staysOpen = driver.getTransactionState() == TransactionState.OPEN;
+            // In simple mode, the driver reads the values before it sends anything.
+            if (driver.getPreferQueryMode() != PreferQueryMode.SIMPLE) {
+                checkRoundTrip(driver);
+            }
+            driver.rollback();
+            if (!staysOpen) {
+                report(
+                        "each transaction begins with a separate statement",
+                        "it ends a transaction that it did not begin");
+            }
+            allowsOwnBegin = staysOpen;
+            isChecked = true;
+        }
+
+        private void checkRoundTrip(PgConnection driver) throws SQLException {
+            var value = new ByteStreamWriter() {
+                boolean wasLocked;
+                boolean wasSending;
+
+                @Override
+                public int getLength() {
+                    return 1;
+                }
+
+                @Override
+                public void writeTo(ByteStreamTarget target) throws IOException {
+                    wasLocked = Thread.currentThread().equals(waitingThread(driver));
+                    wasSending = mayBeSending(Thread.currentThread());
+                    target.getOutputStream().write(0);
+                }
+            };
+            try (var query = driver.prepareStatement("select ?::bytea")) {
+                query.setObject(1, value);
+                query.execute();
+            }
+            if (lockOwner != null && (!value.wasLocked || waitingThread(driver) != null)) {
+                giveUpLock("its lock does not show a round trip");
+            }
+            if (!value.wasSending) {
+                showsSending = false;
+                report(
+                        "the application's statements keep waiting on a half-open connection unless the JDBC URL has a"
+                                + " socketTimeout",
+                        "a stack trace does not show that a statement is being sent");
+            }
+        }
+
+        private void giveUpLock(String cause) {
+            lockOwner = null;
+            report("half-open connections are not detected unless the JDBC URL has a socketTimeout", cause);
+        }
+
+        private static void report(String consequence, String cause) {
+            LoggerFactory.getLogger(ConnectionWatchdog.class)
+                    .warn(
+                            "DRIVER_UNSUPPORTED: with this version of the PostgreSQL driver, {}. Use a version from"
+                                    + " 42.7.4 to 42.7.15. Cause: {}",
+                            consequence,
+                            cause);
+        }
     }
 }

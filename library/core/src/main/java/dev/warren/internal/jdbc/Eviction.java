@@ -39,11 +39,11 @@ public final class Eviction {
                 Object handler = pooled.getClass().getMethod("getHandler").invoke(pooled);
                 handler.getClass().getMethod("setFlushOnly").invoke(handler);
                 if (!isBroken(pooled)) {
-                    pooled.unwrap(PgConnection.class).abort(Runnable::run);
+                    Driver.abort(pooled.unwrap(PgConnection.class));
                 }
                 return;
             }
-            pooled.abort(Runnable::run);
+            Driver.abort(pooled);
             if (pooled instanceof javax.sql.PooledConnection && !pooled.isClosed()) {
                 Class<?> entry =
                         Class.forName(TOMCAT_ENTRY, false, pooled.getClass().getClassLoader());

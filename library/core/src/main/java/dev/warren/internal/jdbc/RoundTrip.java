@@ -2,7 +2,6 @@ package dev.warren.internal.jdbc;
 
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import org.postgresql.jdbc.PgConnection;
 import org.slf4j.Logger;
@@ -28,6 +27,7 @@ final class RoundTrip {
     final ConnectionWatchdog.Source source;
     final boolean isRepeatable;
     private final Thread user;
+    private final Driver.Internals internals;
     private final long began;
     private volatile long probedAt;
     private volatile boolean wasWorking;
@@ -41,6 +41,17 @@ final class RoundTrip {
 
     /** @param began a value of {@link System#nanoTime} */
     RoundTrip(PgConnection driver, ConnectionWatchdog.Source source, Thread user, boolean isRepeatable, long began) {
+        this(driver, source, user, isRepeatable, began, Driver.INTERNALS);
+    }
+
+    RoundTrip(
+            PgConnection driver,
+            ConnectionWatchdog.Source source,
+            Thread user,
+            boolean isRepeatable,
+            long began,
+            Driver.Internals internals) {
+        this.internals = internals;
         this.began = began;
         this.probedAt = began;
         this.driver = driver;
@@ -65,26 +76,24 @@ final class RoundTrip {
     }
 
     boolean isOver() {
-        return isSessionLeft ? age().compareTo(SESSION_SOUGHT) > 0 : !Driver.isWaiting(driver);
+        return isSessionLeft ? age().compareTo(SESSION_SOUGHT) > 0 : !isWaiting();
     }
 
     boolean isWaitingOrClosed() {
-        return Driver.isWaiting(driver) || isSessionLeft;
+        return isWaiting() || isSessionLeft;
     }
 
     /** To the server, a slow upload looks like a lost client. Only the application's values can take that long. */
     boolean isUploading() {
-        return !isRepeatable && isSending();
+        return !isRepeatable && internals.mayBeSending(user);
     }
 
-    private boolean isSending() {
-        return Arrays.stream(user.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().equals("org.postgresql.core.PGStream")
-                        && frame.getMethodName().startsWith("send"));
+    private boolean isWaiting() {
+        return internals.waitingThread(driver) != null;
     }
 
     boolean needsProbe(boolean hasRecentLoss) {
-        boolean isEarly = hasRecentLoss && !wasWorking && !wasHidden && !isSending();
+        boolean isEarly = hasRecentLoss && !wasWorking && !wasHidden && !internals.mayBeSending(user);
         return System.nanoTime() - probedAt > (isEarly ? PROBED_AFTER_LOSS : PROBED_AFTER).toNanos();
     }
 
@@ -96,7 +105,7 @@ final class RoundTrip {
             close("the server is not working on it");
         } else if (verdict == Verdict.HIDDEN) {
             hidden();
-        } else if (mayCloseWithoutProof() && !wasWorking && Driver.isWaiting(driver)) {
+        } else if (mayCloseWithoutProof() && !wasWorking && isWaiting()) {
             // All of the pool's connections may be stuck. This makes room for the next probe.
             isSessionLeft = true;
             close("no other connection could be obtained to find out why");
@@ -108,7 +117,7 @@ final class RoundTrip {
         probedAt = System.nanoTime();
         if (isRepeatable && age().compareTo(LONGEST_HIDDEN) > 0) {
             close("the server does not reveal whether it is working on it");
-        } else if (!wasHidden && age().compareTo(PROBED_AFTER) > 0 && Driver.isWaiting(driver)) {
+        } else if (!wasHidden && age().compareTo(PROBED_AFTER) > 0 && isWaiting()) {
             wasHidden = true;
             log.warn(
                     "Thread {} has waited {} s for the database's response. The state of its session of role {} is"
@@ -131,7 +140,7 @@ final class RoundTrip {
     }
 
     private void close(String reason) {
-        if (Driver.isWaiting(driver) && !driver.getQueryExecutor().isClosed()) {
+        if (isWaiting() && !driver.getQueryExecutor().isClosed()) {
             log.warn(
                     "Thread {} has waited {} s for the database's response, and {}. Warren closes the connection, so"
                             + " the statement fails. If this repeats, check the database, the network and any proxy",

@@ -161,7 +161,7 @@ final class SessionProbe {
             // Only the application's results can be so large that sending them takes this long.
             query.setString(2, trip.isRepeatable ? "ClientWrite" : "ClientRead");
             query.setString(3, trip.role());
-            query.setInt(4, trip.driver.getQueryExecutor().getBackendPID());
+            query.setInt(4, trip.driver.getBackendPID());
             query.setLong(5, trip.age().toMillis());
             var sessions = new ArrayList<Session>();
             try (var row = query.executeQuery()) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StalledLogins {
 
-    static final String DRIVER = "org.postgresql.Driver";
+    static final String DRIVER = org.postgresql.Driver.class.getName();
 
     private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(ConnectionWatchdog.class));
     private Set<Thread> connecting = Set.of();
