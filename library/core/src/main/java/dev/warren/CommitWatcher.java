@@ -77,7 +77,10 @@ final class CommitWatcher implements AutoCloseable {
             follower.start();
         }
         // One that finds no room is for the sweep, like those that find none at the relay.
-        published.offer(new Followed(stored, System.nanoTime(), mayBeOpen));
+        synchronized (published) {
+            published.offer(new Followed(stored, System.nanoTime(), mayBeOpen));
+            published.notifyAll();
+        }
     }
 
     private void follow() throws InterruptedException {
@@ -96,12 +99,22 @@ final class CommitWatcher implements AutoCloseable {
                     published.drainTo(open);
                 }
                 millis = 0;
+            } else if (open.isEmpty()) {
+                awaitMessage();
             }
             together = relayCommitted(open);
             millis = open.isEmpty() ? LONGEST_PAUSE_MILLIS : Math.clamp(2 * millis, 1, LONGEST_PAUSE_MILLIS);
         }
         published.drainTo(open);
         relayCommitted(open);
+    }
+
+    private void awaitMessage() throws InterruptedException {
+        synchronized (published) {
+            while (published.isEmpty() && !closing.isDone()) {
+                published.wait();
+            }
+        }
     }
 
     /** @return how many there were */
@@ -145,6 +158,9 @@ final class CommitWatcher implements AutoCloseable {
 
     void close(Duration timeout) throws InterruptedException {
         closing.complete(null);
+        synchronized (published) {
+            published.notifyAll();
+        }
         if (follower.isAlive() && !follower.join(timeout)) {
             log.warn(
                     "The database did not respond within {} during shutdown; the latest events stay in the "

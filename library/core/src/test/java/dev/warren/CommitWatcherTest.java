@@ -1,5 +1,7 @@
 package dev.warren;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -10,11 +12,32 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
 class CommitWatcherTest {
+
+    @Test
+    void without_messages_its_thread_waits_for_no_timer() throws InterruptedException {
+        var queries = new CopyOnWriteArrayList<Thread>();
+        var unavailable = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    queries.add(Thread.currentThread());
+                    throw new SQLException("the database is unavailable");
+                });
+        var watcher = new CommitWatcher(unavailable, messages -> {});
+        for (int messages : List.of(1, 2)) {
+            watcher.relayOnceCommitted(
+                    new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0]));
+            await().until(() -> queries.size() == messages && queries.getFirst().getState() == Thread.State.WAITING);
+        }
+
+        watcher.close(Await.LIMIT);
+
+        assertThat(queries.getFirst().isAlive()).isFalse();
+    }
 
     @Test
     void closing_returns_while_the_database_does_not_answer() {
