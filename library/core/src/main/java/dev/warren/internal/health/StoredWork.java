@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -31,22 +32,32 @@ public final class StoredWork implements ProgressMonitor.Source {
     private final DataSource database;
     private final InstantSource clock;
     private final Duration pause;
+    private final Duration pauseWhileEmpty;
+    private final LongSupplier nanoTime;
     private long queriedAt;
     private List<Unfinished> found = List.of();
 
     /** @param threshold the age from which work has stalled */
     public StoredWork(Participant service, DataSource database, InstantSource clock, Duration threshold) {
+        this(service, database, clock, threshold, System::nanoTime);
+    }
+
+    StoredWork(
+            Participant service, DataSource database, InstantSource clock, Duration threshold, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.service = service;
         this.database = database;
         this.clock = clock;
         pause = threshold.dividedBy(4);
-        queriedAt = System.nanoTime() - pause.toNanos();
+        // A query that fails is reported one threshold later. By default, both together take less than a minute.
+        pauseWhileEmpty = threshold.multipliedBy(9).dividedBy(20);
+        queriedAt = nanoTime.getAsLong() - pauseWhileEmpty.toNanos();
     }
 
-    /** Queries four times within the threshold, and at every call once work is half as old as that. */
+    /** Queries about twice within the threshold, four times while it finds work, and at every call once work is half as old as that. */
     @Override
     public List<Unfinished> find() throws SQLException {
-        if (System.nanoTime() - queriedAt >= pause.toNanos()
+        if (nanoTime.getAsLong() - queriedAt >= (found.isEmpty() ? pauseWhileEmpty : pause).toNanos()
                 || found.stream().anyMatch(it -> it.age().compareTo(pause.multipliedBy(2)) > 0)) {
             Instant now = clock.instant();
             found = Sql.select(
@@ -63,7 +74,7 @@ public final class StoredWork implements ProgressMonitor.Source {
                     service.deadQueue(),
                     now,
                     now);
-            queriedAt = System.nanoTime();
+            queriedAt = nanoTime.getAsLong();
         }
         return found;
     }
