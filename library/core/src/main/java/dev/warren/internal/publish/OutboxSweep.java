@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.broker.MessageSize;
-import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
@@ -27,8 +26,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +46,13 @@ public final class OutboxSweep {
     private static final int MOST_CLAIMED = 1000;
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration TICK_WHILE_DRAINING = Duration.ofMillis(50);
+    private static final Duration UNTIL_NEXT_POLL = Duration.ofSeconds(1);
+
+    /** After this many rounds in a row with confirms, a quiet round in which to delete their rows is unlikely. */
+    private static final int STEADY_ROUNDS = 5;
+
+    /** With more confirms than this at a poll, their rows may have to be deleted before the next one. */
+    private static final int MOST_CONFIRMS_WHILE_STEADY = 200;
 
     private final Transactions transactions;
     private final Outbox outbox;
@@ -56,6 +65,12 @@ public final class OutboxSweep {
     private final Map<UUID, Duration> postponed = new HashMap<>();
     private final Map<UUID, String> unpublishable = new HashMap<>();
     private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private int busyRounds;
+
+    /** Whether confirms arrive all the time, and so slowly that each poll can delete their rows. */
+    private volatile boolean isSteady;
+
     private boolean publishing;
     private boolean moreWaits;
     private boolean failed;
@@ -90,8 +105,12 @@ public final class OutboxSweep {
 
     /** Takes over messages that are committed to the outbox. Never blocks. */
     public void relay(List<Message> messages) {
+        boolean wasIdle = polls.isIdle();
         polls.wake();
         outgoing.offer(messages);
+        if (wasIdle || (isSteady && !outgoing.isHalfEmpty())) {
+            wakeUps.offer(true);
+        }
     }
 
     public Backlog backlog() {
@@ -134,7 +153,8 @@ public final class OutboxSweep {
     public void run(Machine machine) throws InterruptedException {
         do {
             runOnce(machine.now());
-        } while (!Waits.happens(stopBy, moreWaits ? TICK_WHILE_DRAINING : TICK));
+            awaitWork(pause());
+        } while (!stopBy.isDone());
         var pause = new CountDownLatch(1);
         do {
             confirmed.addAll(outgoing.takeConfirmed());
@@ -146,9 +166,23 @@ public final class OutboxSweep {
                 && !machine.happens(pause, TICK_WHILE_DRAINING));
     }
 
+    /** Returns how long the next round can wait, unless {@link #awaitWork} ends earlier. */
+    Duration pause() {
+        if (moreWaits) {
+            return TICK_WHILE_DRAINING;
+        }
+        return polls.isIdle() || (isSteady && !failed && outgoing.isHalfEmpty()) ? UNTIL_NEXT_POLL : TICK;
+    }
+
+    /** Returns true as soon as the next round is needed, and false after the pause. */
+    boolean awaitWork(Duration pause) throws InterruptedException {
+        return wakeUps.poll(pause.toMillis(), TimeUnit.MILLISECONDS) != null;
+    }
+
     /** @param deadline when the outbox is left as it is */
     public void stop(Instant deadline) {
         stopBy.complete(deadline);
+        wakeUps.offer(true);
     }
 
     /** Does what is due. A failure is reported, and the work is repeated a second later. */
@@ -164,6 +198,8 @@ public final class OutboxSweep {
         }
         storeRefusals(now);
         boolean isQuiet = !confirmed.addAll(outgoing.takeConfirmed());
+        busyRounds = isQuiet ? 0 : Math.min(busyRounds + 1, STEADY_ROUNDS);
+        isSteady = isDue && busyRounds == STEADY_ROUNDS && confirmed.size() <= MOST_CONFIRMS_WHILE_STEADY;
         // Otherwise the deletion shares the transaction of the next poll.
         if (moreWaits || !outgoing.isHalfEmpty() || confirmed.size() >= MOST_CLAIMED || (isQuiet && !isDue)) {
             attempt(this::deleteConfirmed);
