@@ -8,6 +8,7 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.retry.FailurePolicy.Verdict;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -52,37 +53,50 @@ public final class Outages {
 
     /** Commits work of the engine for a delivery, however many tries that takes. */
     public <T> T transact(Delivery delivery, Sql.Work<T> work) throws AbandonedException {
-        return retry(delivery, () -> Availability.call(context.transactions(), work))
-                .result();
+        return retry(delivery, () -> Availability.call(context.transactions(), work));
     }
 
-    /** Returns false at once if the database accepts writes; otherwise waits until it does and returns true. */
-    public boolean awaitEnd(Delivery delivery) throws AbandonedException {
-        return retry(delivery, () -> {
-                    Availability.require(context.transactions());
-                    return true;
-                })
-                .waited();
+    public void testWrite() throws SQLException {
+        Availability.require(context.transactions());
     }
 
-    private record Retried<T>(T result, boolean waited) {}
+    /**
+     * Reports an outage and waits until the database accepts the test write. If that has not failed, only the work
+     * itself can show the end of the outage: this then pauses once, and the report stands until {@link #stopWaiting}.
+     */
+    public void await(Delivery delivery, Verdict outage, Backoff backoff) throws AbandonedException {
+        reportAndPause(delivery, outage.cause(), backoff);
+        if (outage.testWriteFailed()) {
+            retry(delivery, () -> {
+                testWrite();
+                return true;
+            });
+        }
+    }
+
+    /** Withdraws the calling thread's report of an outage, if it has made one. */
+    public void stopWaiting() {
+        if (waiting.remove(Thread.currentThread()) != null && stopping.getCount() > 0) {
+            reportEnd();
+        }
+    }
 
     private interface Statements<T> {
         T run() throws SQLException;
     }
 
-    private <T> Retried<T> retry(Delivery delivery, Statements<T> statements) throws AbandonedException {
+    private <T> T retry(Delivery delivery, Statements<T> statements) throws AbandonedException {
         var backoff = newBackoff();
         try {
             while (true) {
                 try {
                     T result = statements.run();
-                    if (backoff.failures() > 0 || waiting.isEmpty()) {
-                        problems.ended("database", "Messages no longer wait for the database");
+                    if (waiting.isEmpty() || waiting.containsKey(Thread.currentThread())) {
+                        reportEnd();
                     }
-                    return new Retried<>(result, backoff.failures() > 0);
+                    return result;
                 } catch (SQLException | RuntimeException e) {
-                    await(delivery, e, backoff);
+                    reportAndPause(delivery, e, backoff);
                 }
             }
         } finally {
@@ -94,7 +108,11 @@ public final class Outages {
         return new Backoff(Duration.ofMillis(20), Duration.ofSeconds(2));
     }
 
-    private void await(Delivery delivery, Exception failure, Backoff backoff) throws AbandonedException {
+    private void reportEnd() {
+        problems.ended("database", "Messages no longer wait for the database");
+    }
+
+    private void reportAndPause(Delivery delivery, Throwable failure, Backoff backoff) throws AbandonedException {
         String cause = Failures.describeOutage(failure);
         problems.occurred(
                 "database",

@@ -3,12 +3,10 @@ package dev.warren.internal.consume;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.ContradictionException;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
-import dev.warren.messaging.broker.MessageTooLargeException;
-import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.retry.FailedMessages.Failure;
+import dev.warren.messaging.retry.FailurePolicy;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +60,7 @@ public sealed interface Outcome {
 
         /** Returns whether the exception is of a kind that is never retried. */
         public boolean isCausedByMessage() {
-            return cause != null
-                    && (Failures.isAboutValues(cause)
-                            || cause instanceof UnreadableMessageException
-                            || cause instanceof MessageTooLargeException
-                            || Failures.causes(cause).stream()
-                                    .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it)));
+            return cause != null && FailurePolicy.isDeadLetter(cause, retries);
         }
 
         /** Null where the reason says it all. */

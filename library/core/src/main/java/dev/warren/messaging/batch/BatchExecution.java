@@ -5,8 +5,14 @@ import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.retry.FailedMessages.Failure;
+import dev.warren.messaging.retry.FailurePolicy;
+import dev.warren.messaging.retry.FailurePolicy.Action;
+import dev.warren.messaging.retry.FailurePolicy.Kind;
+import dev.warren.messaging.retry.FailurePolicy.Verdict;
+import dev.warren.messaging.retry.FailurePolicy.Work;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
 import java.sql.SQLException;
@@ -20,14 +26,6 @@ import org.slf4j.LoggerFactory;
 /** Commits a batch, and finds out which input is at fault if that fails. Only on the decider's thread. */
 final class BatchExecution<I, S> {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
-
-    private static final int TRIES = 5;
-
-    /** How often an input is tried alone, while the database is available, before a lost connection is its own fault. */
-    private static final int TRIES_WHILE_AVAILABLE = 3;
-
-    /** After a fail-over a pool may hold many read-only connections, and each try discards one. */
-    private static final int TRIES_WHILE_READ_ONLY = 50;
 
     private final ProblemLog problems = new ProblemLog(log);
     private final BatchTransaction<?, S, I, ?> transaction;
@@ -66,8 +64,7 @@ final class BatchExecution<I, S> {
     private void finishTogether(List<Arrival<I, S>> arrivals) throws InterruptedException {
         var batch = arrivals;
         boolean due = watch.expectsDeadlines() && deadlines.areDue(machine.now());
-        int tries = 0;
-        int lostConnections = 0;
+        var policy = policy(Work.DECIDER_BATCH);
         while (true) {
             try {
                 // One time for both: where a clock is set forward, deadlines are moved before any can pass.
@@ -77,24 +74,21 @@ final class BatchExecution<I, S> {
                 recovered();
                 return;
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-                var kind = Failures.of(e);
-                if (kind == Failures.OUTAGE) {
-                    boolean outage = pauseIfOutage(e);
-                    if (outage || Failures.isLostConnection(e)) {
-                        // The commit may have succeeded, and no inbox keeps a command from being applied twice.
-                        batch = batch.stream()
-                                .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
-                                .toList();
-                        if (outage || ++lostConnections == 1) {
-                            continue;
-                        }
-                    }
-                    kind = Failures.REJECTED;
+                Verdict verdict = policy.classify(e);
+                boolean isOutage = verdict.action() == Action.OUTAGE;
+                if (isOutage) {
+                    pauseForOutage(verdict.cause());
                 }
-                if (kind != Failures.REJECTED) {
+                if (isOutage || Failures.isLostConnection(e)) {
+                    // The commit may have succeeded, and no inbox keeps a command from being applied twice.
+                    batch = batch.stream()
+                            .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
+                            .toList();
+                }
+                if (verdict.kind() == Kind.CONFLICT || verdict.kind() == Kind.DUPLICATE_KEY) {
                     outcomes.meters.collisions.increment();
                 }
-                if (kind == Failures.REJECTED || ++tries == TRIES) {
+                if (verdict.action() == Action.FAIL) {
                     if (!(e instanceof BatchTooLargeException)) {
                         log.warn(
                                 "A batch of {} inputs failed, so each input is retried separately: {}",
@@ -134,8 +128,7 @@ final class BatchExecution<I, S> {
 
     private void finishAlone(Arrival<I, S> arrival) throws InterruptedException {
         boolean isCounted = false;
-        int taken = 0;
-        int failedWhileAvailable = 0;
+        var policy = policy(arrival instanceof Arrival.Result ? Work.EFFECT_RESULT : Work.DECIDER_INPUT);
         while (true) {
             try {
                 if (!isCounted && !transaction.mayBeTried(arrival, machine.now())) {
@@ -148,35 +141,28 @@ final class BatchExecution<I, S> {
                 recovered();
                 return;
             } catch (SQLException | RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-                var kind = Failures.of(e);
-                if (kind == Failures.OUTAGE) {
-                    failedWhileAvailable = pauseIfOutage(e) ? 0 : failedWhileAvailable + 1;
-                    if (isRefused(arrival, e)) {
-                        return;
-                    }
-                    if (failedWhileAvailable < triesWhileAvailable(arrival, e)) {
-                        continue;
-                    }
-                    failedWhileAvailable = 0;
-                    kind = Failures.REJECTED;
+                Verdict verdict = policy.classify(e);
+                if (verdict.action() == Action.OUTAGE) {
+                    pauseForOutage(verdict.cause());
                 }
-                if (kind == Failures.COLLISION) {
-                    outcomes.meters.collisions.increment();
-                    pause();
-                } else if (kind == Failures.REJECTED || ++taken >= TRIES) {
+                if (verdict.kind().mayBeOutage() && isRefused(arrival, e)) {
+                    return;
+                }
+                if (verdict.action() == Action.FAIL) {
                     giveUp(arrival, e);
                     return;
+                }
+                if (verdict.kind() == Kind.CONFLICT) {
+                    outcomes.meters.collisions.increment();
+                    pause();
                 }
             }
         }
     }
 
-    /** The result of an effect has no retry queue, so it gets further tries here after a time-out too. */
-    private static int triesWhileAvailable(Arrival<?, ?> arrival, Throwable failure) {
-        if (Failures.isReadOnly(failure)) {
-            return TRIES_WHILE_READ_ONLY;
-        }
-        return Failures.isLostConnection(failure) || arrival instanceof Arrival.Result ? TRIES_WHILE_AVAILABLE : 1;
+    private FailurePolicy policy(Work work) {
+        return new FailurePolicy(
+                work, () -> Availability.require(transaction.database().transactions()));
     }
 
     /** Ends an arrival that fails even alone. */
@@ -211,12 +197,7 @@ final class BatchExecution<I, S> {
         return watch.deadlinesRun() ? batchSize - batch.size() : 0;
     }
 
-    /** Returns false at once if the database is available in spite of the failure. */
-    private boolean pauseIfOutage(Throwable failure) throws InterruptedException {
-        Throwable cause = transaction.database().outage(failure).orElse(null);
-        if (cause == null) {
-            return false;
-        }
+    private void pauseForOutage(Throwable cause) throws InterruptedException {
         String diagnosis = Failures.describeOutage(cause);
         if (intake.trouble() == null) {
             log.warn(
@@ -228,7 +209,6 @@ final class BatchExecution<I, S> {
         intake.forgetStale();
         watch.suspend();
         pause();
-        return true;
     }
 
     private boolean isRefused(Arrival<I, S> arrival, Throwable cause) {

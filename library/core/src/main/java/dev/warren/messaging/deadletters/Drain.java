@@ -9,6 +9,9 @@ import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.retry.FailurePolicy;
+import dev.warren.messaging.retry.FailurePolicy.Action;
+import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,9 +93,11 @@ final class Drain implements AutoCloseable {
             backoff.reset();
             problems.allEnded("Dead letters can be stored again");
         } catch (SQLException | RuntimeException e) {
-            boolean away = Failures.of(e) != Failures.REJECTED;
-            isOutage = Failures.of(e) == Failures.OUTAGE;
-            if (!away && batch.size() > 1) {
+            isOutage = new FailurePolicy(Work.DEAD_LETTERS, letters::settle)
+                            .classify(e)
+                            .action()
+                    == Action.OUTAGE;
+            if (!isOutage && batch.size() > 1) {
                 // So that no message is blamed for its neighbour.
                 for (Delivery delivery : batch) {
                     drain(List.of(delivery));

@@ -13,6 +13,7 @@ import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.retry.FailurePolicy.Stage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -56,16 +57,17 @@ final class Attempt {
     boolean called;
 
     /** Whether the interceptors let the transaction begin. */
-    boolean connecting;
+    private boolean connecting;
 
-    boolean connected;
-    boolean connectionClosed;
+    private boolean connected;
+    private boolean connectionClosed;
     /** Set while a failure would leave the outcome of the commit unknown. */
     boolean committing;
 
     @Nullable
     Claim claim;
 
+    private Runnable beforeCall = () -> {};
     private @Nullable Throwable thrown;
     /** The failure of a handler that asked to keep its changes. */
     private @Nullable Throwable committedFailure;
@@ -79,12 +81,27 @@ final class Attempt {
         this.turns = new Turns(environment.service(), tasks.getFirst().handler().givenName());
     }
 
-    /** Returns null if the inbox entries are committed, and otherwise why they are not. */
+    /**
+     * Returns null if the inbox entries are committed, and otherwise why they are not.
+     *
+     * @param beforeCall runs when Warren's own statements have succeeded and the handler is called
+     */
     @Nullable
-    Throwable run() {
+    Throwable run(Runnable beforeCall) {
+        this.beforeCall = beforeCall;
         return tasks.getFirst().handler().execution().batchSize() > 1
                 ? commit()
                 : invoker.intercepted(tasks.getFirst(), this::commit);
+    }
+
+    Stage stage() {
+        if (!connected) {
+            return connecting ? Stage.CONNECTING : Stage.NOT_BEGUN;
+        }
+        if (committing) {
+            return Stage.COMMITTING;
+        }
+        return connectionClosed ? Stage.DISCONNECTED : Stage.OPEN;
     }
 
     private @Nullable Throwable commit() {
@@ -157,6 +174,7 @@ final class Attempt {
                 results.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
             } else {
+                beforeCall.run();
                 called = true;
                 call(task, transaction, claimed);
                 results.add(Optional.of(Outcome.Done.HANDLED));

@@ -3,33 +3,25 @@ package dev.warren.messaging.handlers;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
-import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.inbox.Suspects;
+import dev.warren.messaging.retry.FailurePolicy;
+import dev.warren.messaging.retry.FailurePolicy.Action;
+import dev.warren.messaging.retry.FailurePolicy.Verdict;
+import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes a task to its end, and decides whether a failure is the message's own or an outage. Thread-safe. */
+/** Takes a task to its end, and acts on what the {@link FailurePolicy} decides about its failures. Thread-safe. */
 final class Executions {
 
     private static final Logger log = LoggerFactory.getLogger(Executions.class);
 
-    /** Calls within one attempt, for failures that a concurrent transaction or a broken connection can explain. */
-    private static final int CALLS_AFTER_CONFLICT = 5;
-
-    private static final int CALLS_AFTER_DUPLICATE_KEY = 2;
-    private static final int CALLS_AFTER_LOST_CONNECTION = 3;
-    /** The server closed the connection because this transaction was idle or open for too long. */
-    private static final Set<String> TRANSACTION_TIMEOUTS = Set.of("25P03", "25P04");
-
-    private static final Pattern CONNECTION_LOST = Pattern.compile("08...|57P0[1-3]");
     /** A suspect that hangs must not stop the other suspects. */
     private static final int SUSPECT_WAIT_SECONDS = 5;
 
@@ -51,7 +43,7 @@ final class Executions {
         connections.acquire();
         try {
             var attempt = new Attempt(environment, invoker, tasks, null);
-            Throwable failure = attempt.run();
+            Throwable failure = attempt.run(() -> {});
             if (failure == null) {
                 List<Task> notStarted = settle(attempt, tasks);
                 for (Task task : attempt.separate) {
@@ -124,11 +116,19 @@ final class Executions {
 
     /** As {@link #alone}, for a transactional handler whose thread already holds one of its connections. */
     void inTransaction(Task task, @Nullable TransactionChain chain) throws AbandonedException {
+        try {
+            callUntilSettled(task, chain);
+        } finally {
+            outages.stopWaiting();
+        }
+    }
+
+    private void callUntilSettled(Task task, @Nullable TransactionChain chain) throws AbandonedException {
+        var policy = new FailurePolicy(Work.HANDLER, outages::testWrite);
         var backoff = Outages.newBackoff();
-        int calls = 0;
         while (!invoker.isStopping()) {
             var attempt = new Attempt(environment, invoker, List.of(task), chain);
-            Throwable failure = attempt.run();
+            Throwable failure = attempt.run(outages::stopWaiting);
             if (failure == null) {
                 settle(attempt, List.of(task));
                 return;
@@ -136,11 +136,14 @@ final class Executions {
             if (invoker.isAborted()) {
                 break;
             }
-            boolean lost = hasLostConnection(attempt, failure);
-            boolean outage = (lost || Failures.of(failure) == Failures.OUTAGE) && outages.awaitEnd(task.delivery());
+            Verdict verdict = policy.classify(failure, attempt.stage(), attempt.called);
+            if (verdict.action() == Action.OUTAGE) {
+                outages.await(task.delivery(), verdict, backoff);
+                revokeClaim(attempt, task);
+                continue;
+            }
             revokeClaim(attempt, task);
-            boolean free = outage || (lost && !attempt.called) || hasMetAnotherSearchPath(attempt, failure);
-            if (!free && ++calls >= mostCalls(failure, lost)) {
+            if (verdict.action() == Action.FAIL) {
                 results.fail(task, failure, attempt.committing);
                 return;
             }
@@ -151,34 +154,6 @@ final class Executions {
             outages.pause(task.delivery(), backoff);
         }
         throw new AbandonedException();
-    }
-
-    /** Only the engine's own connection counts: a handler may get the same SQLSTATE from another database. */
-    private static boolean hasLostConnection(Attempt attempt, Throwable failure) {
-        String state = Failures.sqlState(failure).orElse("");
-        if (!attempt.connected) {
-            return attempt.connecting && Failures.of(failure) == Failures.OUTAGE;
-        }
-        return attempt.committing
-                ? CONNECTION_LOST.matcher(state).matches()
-                : attempt.connectionClosed && !TRANSACTION_TIMEOUTS.contains(state);
-    }
-
-    /** The check for an outage has found the inbox, and has discarded the connection on which the claim did not. */
-    private static boolean hasMetAnotherSearchPath(Attempt attempt, Throwable failure) {
-        return attempt.connected
-                && attempt.claim == null
-                && Failures.sqlState(failure).filter("42P01"::equals).isPresent();
-    }
-
-    private static int mostCalls(Throwable failure, boolean lostConnection) {
-        return lostConnection
-                ? CALLS_AFTER_LOST_CONNECTION
-                : switch (Failures.of(failure)) {
-                    case COLLISION -> CALLS_AFTER_CONFLICT;
-                    case TAKEN -> CALLS_AFTER_DUPLICATE_KEY;
-                    case OUTAGE, REJECTED -> 1;
-                };
     }
 
     private void revokeClaim(Attempt attempt, Task task) throws AbandonedException {

@@ -4,10 +4,13 @@ import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.FailPoint;
-import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.retry.FailurePolicy;
+import dev.warren.messaging.retry.FailurePolicy.Action;
+import dev.warren.messaging.retry.FailurePolicy.Verdict;
+import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.time.Instant;
 import java.util.List;
 
@@ -49,20 +52,28 @@ record NonTransactionalExecution(Environment environment, Invoker invoker, Outag
 
     /** Calls a non-transactional handler; returns false if it failed. */
     private boolean call(Task task, ConnectionBudget.Share connections) throws AbandonedException {
+        var policy = new FailurePolicy(Work.NON_TRANSACTIONAL_HANDLER, outages::testWrite);
         while (!invoker.isStopping()) {
             Throwable failure =
                     invoker.intercepted(task, () -> invoker.call(task, new Invocation(task, null, List.of())));
             if (failure == null) {
                 return true;
             }
+            if (invoker.isAborted()) {
+                break;
+            }
             connections.acquire();
             try {
-                if (!invoker.isAborted()
-                        && (Failures.of(failure) != Failures.OUTAGE || !outages.awaitEnd(task.delivery()))) {
+                Verdict verdict = policy.classify(failure);
+                if (verdict.action() == Action.FAIL) {
                     results.fail(task, failure, false);
                     return false;
                 }
+                if (verdict.action() == Action.OUTAGE) {
+                    outages.await(task.delivery(), verdict, Outages.newBackoff());
+                }
             } finally {
+                outages.stopWaiting();
                 connections.release();
             }
         }

@@ -119,14 +119,14 @@ public final class FailedMessages {
             return new Failure(reason, Retries.DEFAULT);
         }
 
-        /** By type: what cannot be read and what contradicts stays so; anything else may pass, if only with the next deployment. */
+        /** Describes an exception of a decoder or a decider. */
         public static Failure of(Throwable thrown) {
-            return switch (thrown) {
-                case UnreadableMessageException unreadable -> permanent(unreadable.getMessage());
-                case MessageTooLargeException tooLarge -> permanent(tooLarge.getMessage());
-                case NonRetryableException contradiction -> permanent(contradiction.getMessage());
-                default -> passing("the decider threw " + thrown);
-            };
+            boolean hasReason = thrown instanceof UnreadableMessageException
+                    || thrown instanceof MessageTooLargeException
+                    || thrown instanceof NonRetryableException;
+            String reason = hasReason ? thrown.getMessage() : "the decider threw " + thrown;
+            return new Failure(
+                    reason, FailurePolicy.isDeadLetter(thrown, Retries.DEFAULT) ? Retries.NONE : Retries.DEFAULT);
         }
     }
 

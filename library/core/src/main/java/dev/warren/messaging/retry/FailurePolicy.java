@@ -1,0 +1,237 @@
+package dev.warren.messaging.retry;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.MessageTooLargeException;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.events.UnreadableMessageException;
+import java.sql.SQLException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apiguardian.api.API;
+
+/**
+ * Decides whether a failure is an outage, a failed attempt or a dead letter. An instance counts the calls within one
+ * attempt at one message or batch, and belongs to the thread that makes them.
+ */
+@API(status = INTERNAL)
+public final class FailurePolicy {
+
+    private static final int UNLIMITED = Integer.MAX_VALUE;
+
+    /** The server closed the connection because this transaction was idle or open for too long. */
+    private static final Set<String> TRANSACTION_TIMEOUTS = Set.of("25P03", "25P04");
+
+    private static final Pattern CONNECTION_LOST = Pattern.compile("08...|57P0[1-3]");
+
+    /** What has failed. */
+    public enum Work {
+        HANDLER,
+        NON_TRANSACTIONAL_HANDLER,
+        /** The transaction of a decider's batch. If it fails, each input is tried alone. */
+        DECIDER_BATCH,
+        /** The transaction of one event, command or deadline. */
+        DECIDER_INPUT,
+        EFFECT_RESULT,
+        /** Moving dead letters from their queue to their table. */
+        DEAD_LETTERS
+    }
+
+    /** How far a handler's transaction has come. */
+    public enum Stage {
+        NOT_BEGUN,
+        CONNECTING,
+        OPEN,
+        /** It was open, and its connection is closed now. */
+        DISCONNECTED,
+        COMMITTING
+    }
+
+    public enum Kind {
+        /** A deadlock or a serialization failure. */
+        CONFLICT,
+        DUPLICATE_KEY,
+        LOST_CONNECTION,
+        READ_ONLY,
+        /** A timeout, or another error that one transaction can cause in a healthy database. */
+        TIMEOUT,
+        /** A table, a privilege, a connection or a resource such as disk space is missing. */
+        MISSING_RESOURCE,
+        /** The same in one of Warren's own statements, before the handler was called. */
+        MISSING_RESOURCE_BEFORE_CALL,
+        NO_CONNECTION_BEFORE_CALL,
+        OTHER;
+
+        /** Returns whether an unavailable database causes such failures. */
+        public boolean mayBeOutage() {
+            return this != CONFLICT && this != DUPLICATE_KEY && this != OTHER;
+        }
+    }
+
+    public enum Action {
+        /** Report it, wait, and repeat the work. No attempt is counted. */
+        OUTAGE,
+        /** Repeat the work within the same attempt. */
+        REPEAT,
+        /** The attempt has failed. {@link FailurePolicy#isDeadLetter} decides whether another may follow. */
+        FAIL
+    }
+
+    /** @param cause the failure of the test write if that failed, and otherwise the failure of the work */
+    public record Verdict(Action action, Kind kind, Throwable cause, boolean testWriteFailed) {}
+
+    /** Writes to the database without changing anything. */
+    public interface TestWrite {
+        void run() throws SQLException;
+    }
+
+    /** While the database accepts the test write, the work gets this many calls, and then the action follows. */
+    private record Rule(int calls, Action then) {
+        /** Needs no test write. */
+        static final Rule OUTAGE = new Rule(0, Action.OUTAGE);
+
+        static Rule failAfter(int calls) {
+            return new Rule(calls, Action.FAIL);
+        }
+    }
+
+    private final Work work;
+    private final TestWrite testWrite;
+    private final Map<Kind, Integer> calls = new EnumMap<>(Kind.class);
+
+    public FailurePolicy(Work work, TestWrite testWrite) {
+        this.work = work;
+        this.testWrite = testWrite;
+    }
+
+    /** Returns whether a failed attempt is the last, whatever retries remain, because no later one can succeed. */
+    public static boolean isDeadLetter(Throwable failure, Retries retries) {
+        return Failures.isAboutValues(failure)
+                || failure instanceof UnreadableMessageException
+                || failure instanceof MessageTooLargeException
+                || Failures.causes(failure).stream()
+                        .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it));
+    }
+
+    /** Call it after the failed transaction has ended. Blocks as long as the test write does. */
+    public Verdict classify(Throwable failure) {
+        return apply(kindOf(failure), failure);
+    }
+
+    /** The same for {@link Work#HANDLER}. */
+    public Verdict classify(Throwable failure, Stage stage, boolean handlerCalled) {
+        return apply(kindOf(failure, stage, handlerCalled), failure);
+    }
+
+    private Verdict apply(Kind kind, Throwable failure) {
+        Rule rule = rule(kind);
+        if (rule.equals(Rule.OUTAGE)) {
+            return outage(kind, failure, false);
+        }
+        if (kind.mayBeOutage()) {
+            try {
+                testWrite.run();
+            } catch (SQLException | RuntimeException e) {
+                return outage(kind, e, true);
+            }
+        }
+        boolean mayRepeat = calls.merge(kind, 1, Integer::sum) < rule.calls();
+        return new Verdict(mayRepeat ? Action.REPEAT : rule.then(), kind, failure, false);
+    }
+
+    private Verdict outage(Kind kind, Throwable cause, boolean testWriteFailed) {
+        // The beginning of the outage may explain the earlier failures too.
+        calls.clear();
+        return new Verdict(Action.OUTAGE, kind, cause, testWriteFailed);
+    }
+
+    private Rule rule(Kind kind) {
+        return switch (work) {
+            case HANDLER -> handlerRule(kind);
+            // Nothing rolls back what the handler did, so only its retry schedule repeats it.
+            case NON_TRANSACTIONAL_HANDLER -> Rule.failAfter(1);
+            case DECIDER_BATCH -> batchRule(kind);
+            case DECIDER_INPUT -> deciderRule(kind);
+            // It has no retry queue.
+            case EFFECT_RESULT -> kind == Kind.TIMEOUT ? Rule.failAfter(3) : deciderRule(kind);
+            // A dead letter has nowhere else to go, so it loses nothing by waiting.
+            case DEAD_LETTERS -> kind.mayBeOutage() ? Rule.OUTAGE : Rule.failAfter(1);
+        };
+    }
+
+    private static Rule handlerRule(Kind kind) {
+        return switch (kind) {
+            case CONFLICT -> Rule.failAfter(5);
+            case DUPLICATE_KEY -> Rule.failAfter(2);
+            case LOST_CONNECTION -> Rule.failAfter(3);
+            // A handler's statements can depend on the message, and can go to another database.
+            case MISSING_RESOURCE, READ_ONLY, TIMEOUT, OTHER -> Rule.failAfter(1);
+            // The cause may be a connection with another search path, which the test write discards.
+            case MISSING_RESOURCE_BEFORE_CALL -> new Rule(3, Action.OUTAGE);
+            case NO_CONNECTION_BEFORE_CALL -> Rule.failAfter(UNLIMITED);
+        };
+    }
+
+    private static Rule deciderRule(Kind kind) {
+        return switch (kind) {
+            // A decider is pure, and a conflict is how it learns that another instance changed the state first.
+            case CONFLICT -> Rule.failAfter(UNLIMITED);
+            case DUPLICATE_KEY -> Rule.failAfter(5);
+            case LOST_CONNECTION, NO_CONNECTION_BEFORE_CALL -> Rule.failAfter(3);
+            // After a failover a pool may hold many read-only connections, and each call discards one.
+            case READ_ONLY -> Rule.failAfter(50);
+            // All inputs use the same storage, so the next one would fail too.
+            case MISSING_RESOURCE, MISSING_RESOURCE_BEFORE_CALL -> Rule.OUTAGE;
+            case TIMEOUT, OTHER -> Rule.failAfter(1);
+        };
+    }
+
+    /** Splitting a batch costs no attempt, so a batch is repeated less often than one input. */
+    private static Rule batchRule(Kind kind) {
+        return switch (kind) {
+            case CONFLICT -> Rule.failAfter(5);
+            case LOST_CONNECTION, READ_ONLY -> Rule.failAfter(2);
+            default -> deciderRule(kind);
+        };
+    }
+
+    private static Kind kindOf(Throwable failure) {
+        return switch (Failures.of(failure)) {
+            case COLLISION -> Kind.CONFLICT;
+            case TAKEN -> Kind.DUPLICATE_KEY;
+            case REJECTED -> Kind.OTHER;
+            case OUTAGE -> {
+                if (!Failures.isAmbiguous(failure)) {
+                    yield Kind.MISSING_RESOURCE;
+                }
+                if (Failures.isReadOnly(failure)) {
+                    yield Kind.READ_ONLY;
+                }
+                yield Failures.isLostConnection(failure) ? Kind.LOST_CONNECTION : Kind.TIMEOUT;
+            }
+        };
+    }
+
+    /** Only Warren's own connection counts as lost: a handler may get the same SQLSTATE from another database. */
+    private static Kind kindOf(Throwable failure, Stage stage, boolean handlerCalled) {
+        Kind kind = kindOf(failure);
+        String state = Failures.sqlState(failure).orElse("");
+        boolean isLost = switch (stage) {
+            case NOT_BEGUN, OPEN -> false;
+            case CONNECTING -> kind.mayBeOutage();
+            case DISCONNECTED -> !TRANSACTION_TIMEOUTS.contains(state);
+            case COMMITTING -> CONNECTION_LOST.matcher(state).matches();
+        };
+        if (isLost) {
+            return handlerCalled ? Kind.LOST_CONNECTION : Kind.NO_CONNECTION_BEFORE_CALL;
+        }
+        if (kind == Kind.MISSING_RESOURCE && stage == Stage.OPEN && !handlerCalled) {
+            return Kind.MISSING_RESOURCE_BEFORE_CALL;
+        }
+        return kind == Kind.LOST_CONNECTION ? Kind.MISSING_RESOURCE : kind;
+    }
+}
