@@ -3,6 +3,7 @@ package dev.warren.internal.media;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** Classifies content types as section 3.1 of the CloudEvents JSON format does. Case does not count. */
 @API(status = INTERNAL)
 public final class ContentTypes {
+    public static final String MASS_TRANSIT = "application/vnd.masstransit+json";
+
     private static final String JSON = "application/json";
+    private static final String STRUCTURED = "application/cloudevents+json";
+    private static final Set<String> ENVELOPES = Set.of(STRUCTURED, "application/cloudevents-batch+json", MASS_TRANSIT);
     private static final Pattern ANY_JSON = Pattern.compile("[^/\\s]+/([^/\\s]+\\+)?json");
     private static final Pattern OTHER_CHARSET =
             Pattern.compile(";\\s*charset\\s*=(?!\\s*\"?(utf-?8|us-ascii)\"?\\s*(;|$))", Pattern.CASE_INSENSITIVE);
@@ -30,14 +35,18 @@ public final class ContentTypes {
 
     /** Returns whether the body is a whole CloudEvent, with its attributes. */
     public static boolean isStructuredEvent(@Nullable String contentType) {
-        return !JSON.equals(contentType) && mediaType(contentType).equals("application/cloudevents+json");
+        return !JSON.equals(contentType) && mediaType(contentType).equals(STRUCTURED);
     }
 
-    /** Returns whether it is JSON and names no charset other than UTF-8. A parser could misread another one. */
-    public static boolean isJsonInUtf8(@Nullable String contentType) {
+    /**
+     * Returns whether a body of this type can be given to a JSON parser as it is. The parser would misread an envelope
+     * or a charset other than UTF-8.
+     */
+    public static boolean isJsonPayload(@Nullable String contentType) {
         return JSON.equals(contentType)
                 || (contentType != null
                         && isJson(contentType)
+                        && !ENVELOPES.contains(mediaType(contentType))
                         && !OTHER_CHARSET.matcher(contentType).find());
     }
 }

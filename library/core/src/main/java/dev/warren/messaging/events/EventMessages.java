@@ -277,8 +277,10 @@ public final class EventMessages<E> {
         }
         requireConsumed(event.getType());
         event = inJson(event);
-        if (!ContentTypes.isJsonInUtf8(event.getDataContentType())) {
-            String expected = ContentTypes.isJson(event.getDataContentType()) ? "JSON in UTF-8" : Encodings.inWords();
+        if (!ContentTypes.isJsonPayload(event.getDataContentType())) {
+            String expected = ContentTypes.isJson(event.getDataContentType())
+                    ? "JSON in UTF-8 without an envelope"
+                    : Encodings.inWords();
             throw new UnreadableMessageException(
                     "content_type must be %s but was %s".formatted(expected, event.getDataContentType()));
         }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** A JSON message without CloudEvents attributes, as Spring AMQP, amqplib, pika and MassTransit send it. */
 final class PlainMessage {
 
-    private static final String MASS_TRANSIT = "application/vnd.masstransit+json";
-
     /** Decimals must survive the way through a tree unchanged. */
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -119,7 +117,7 @@ final class PlainMessage {
     }
 
     private boolean isEnvelope() {
-        return ContentTypes.mediaType(properties.getContentType()).equals(MASS_TRANSIT);
+        return ContentTypes.mediaType(properties.getContentType()).equals(ContentTypes.MASS_TRANSIT);
     }
 
     private JsonNode tree() {

@@ -30,10 +30,10 @@ public enum Format {
 
     /**
      * Returns the format for a media type, or empty if it is unknown or its module is not on the class path. Every
-     * subtype that is {@code json} or ends in {@code +json} is JSON, unless it names a charset other than UTF-8.
+     * subtype that is {@code json} or ends in {@code +json} is JSON, except an envelope or a charset other than UTF-8.
      */
     public static Optional<Format> of(@Nullable String mediaType) {
-        String known = ContentTypes.isJsonInUtf8(mediaType)
+        String known = ContentTypes.isJsonPayload(mediaType)
                 ? JSON.mediaType
                 : Encodings.of(mediaType).map(Encoding::mediaType).orElse(null);
         return Arrays.stream(values())

@@ -192,6 +192,7 @@ class EventMessagesTest {
                         p -> p.builder()
                                 .contentType("application/json; charset=UTF-8")
                                 .build()),
+                dialect("an empty subject", with("subject", "")),
                 dialect("a JSON suffix", contentType("application/vnd.acme.order.v2+json")),
                 dialect("JSON of another type", contentType("text/json")),
                 dialect(
@@ -288,6 +289,7 @@ class EventMessagesTest {
                 row("text", p -> p.builder().contentType("text/plain").build(), "content_type", "text/plain"),
                 row("a sequence of documents", contentType("application/json-seq"), "content_type", "json-seq"),
                 row("another charset", contentType("application/json; charset=GBK"), "content_type", "GBK"),
+                row("another envelope", contentType("application/vnd.masstransit+json"), "content_type", "masstransit"),
                 row("JSON in a parameter", contentType("text/plain; a=b+json"), "content_type", "text/plain"),
                 row("no content type", p -> p.builder().contentType(null).build(), "content_type", "null"));
     }

@@ -50,6 +50,13 @@ class FormatsTest {
         assertThat(Format.of(contentType)).contains(Format.JSON);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"application/cloudevents+json", "application/vnd.masstransit+json", "text/json; charset=GBK"})
+    void an_envelope_or_another_charset_is_not_read_as_json(String contentType) {
+        assertThat(Format.of(contentType)).isEmpty();
+    }
+
     private void assertRefused(Format format, String json, String reason) {
         assertThatThrownBy(() -> formats.read(format, in(format, json), Even.class))
                 .isInstanceOf(UnreadableBodyException.class)
