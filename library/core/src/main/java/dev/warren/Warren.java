@@ -370,6 +370,15 @@ public final class Warren implements AutoCloseable {
     }
 
     /**
+     * Returns false if only a restart of the process can help; use it for a liveness probe. Warren starts a background
+     * job again after any failure. This is false while a job of any service in the process has kept failing for 30
+     * seconds, or if this service's start failed halfway. An outage of the database or the broker does not change it.
+     */
+    public boolean isAlive() {
+        return messaging.runtime().orElseThrow().isAlive();
+    }
+
+    /**
      * Stops the service and blocks until it has stopped. No new handler calls start. Running calls have
      * {@code messaging.handlers.shutdown-timeout} (default 10 seconds) to commit, and are then interrupted and rolled
      * back. Unhandled messages return to their queues. Committed events are sent if the broker is available; otherwise

@@ -2,6 +2,7 @@ package dev.warren.internal.consume;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -18,7 +19,7 @@ public interface Background {
     /** Runs jobs that may wait for the database, one after the other. */
     void execute(Runnable job);
 
-    /** Runs a job that does not use the database. */
+    /** Runs a job that does not use the database, and again if it throws. */
     void schedule(Runnable job, Duration delay);
 
     /** Gives the waiting jobs a moment to finish, and then runs a last one that does not use the database. */
@@ -43,12 +44,15 @@ public interface Background {
 
         @Override
         public void execute(Runnable job) {
-            jobs.execute(job);
+            jobs.execute(Supervisor.PROCESS.once("settlement", job));
         }
 
         @Override
         public void schedule(Runnable job, Duration delay) {
-            var unused = timer.schedule(job, delay.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(
+                    Supervisor.PROCESS.restarting("acknowledgements", timer::isShutdown, job::run),
+                    delay.toMillis(),
+                    TimeUnit.MILLISECONDS);
         }
 
         @Override

@@ -10,13 +10,16 @@ import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.topology.Declaration;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -51,12 +54,14 @@ public final class BrokerConnector {
 
     /** @param needsJournal whether each connection waits briefly for the journal before it is used */
     public Link link(String name, boolean needsJournal) {
-        var threads = Executors.newFixedThreadPool(
-                2,
-                Thread.ofPlatform()
-                        .name(name.replace(' ', '-') + "-", 0)
-                        .daemon()
-                        .factory());
+        String prefix = name.replace(' ', '-') + "-";
+        var factory = Thread.ofPlatform().name(prefix, 0).daemon().factory();
+        var threads = new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory) {
+            @Override
+            public void execute(Runnable task) {
+                super.execute(Supervisor.PROCESS.once(prefix, task));
+            }
+        };
         return new Link(name, connection -> open(threads, connection, needsJournal));
     }
 

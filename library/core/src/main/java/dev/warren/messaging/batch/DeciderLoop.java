@@ -11,6 +11,7 @@ import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.time.Machine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -50,6 +51,9 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     final DeadlineWatch<S, I> deadlines;
     final Optional<EffectRunner<I, F>> effects;
 
+    /** A field, so that a restart gives it back if there was no memory to do that at once. */
+    private List<Arrival<I, S>> unfinished = List.of();
+
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
     DeciderLoop(
             Service<?, K, S, I, F> service,
@@ -87,12 +91,27 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /** Runs until it is stopped and has finished what it took. */
     void run() throws InterruptedException {
         try {
+            giveBackUnfinished();
             while (stopping.getCount() > 0 || !intake.isEmpty()) {
                 round(TICK);
                 Optional.ofNullable(dryRuns.poll()).ifPresent(Runnable::run);
             }
         } finally {
-            intake.close("the service is stopping", null);
+            // Otherwise the loop is started again.
+            if (isStopped()) {
+                intake.close("the service is stopping", null);
+            }
+        }
+    }
+
+    boolean isStopped() {
+        return stopping.getCount() == 0;
+    }
+
+    private void giveBackUnfinished() {
+        if (!unfinished.isEmpty()) {
+            intake.giveBack(unfinished);
+            unfinished = List.of();
         }
     }
 
@@ -113,11 +132,11 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
      */
     void round(Duration wait) throws InterruptedException {
         var batch = intake.take(batchSize, wait, takesDeliveries());
+        unfinished = batch;
         Instant begun = machine.clock().instant();
-        boolean finished = false;
         try {
             execution.finish(batch);
-            finished = true;
+            unfinished = List.of();
         } catch (RuntimeException | Error e) {
             // This is the only thread that decides, so it continues whatever the failure was.
             log.error(
@@ -129,9 +148,7 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
             execution.pause();
             return;
         } finally {
-            if (!finished) {
-                intake.giveBack(batch);
-            }
+            giveBackUnfinished();
         }
         var rest = rest(
                 batch.size(), batchSize, Duration.between(begun, machine.clock().instant()));

@@ -29,6 +29,7 @@ import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.QueueDepths;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -43,6 +44,7 @@ import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
+import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -58,13 +60,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A running service. It starts and stops the parts in order, and runs the decider and the sweep of the outbox on threads of
@@ -72,6 +75,8 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = INTERNAL)
 public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
+
+    private static final Logger log = LoggerFactory.getLogger(ServiceRuntime.class);
 
     /** A call that takes longer is made again with its key after the next start. */
     static final Duration EFFECTS_AT_STOP = Duration.ofSeconds(4);
@@ -105,7 +110,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Optional<Thread> deciding;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile boolean isOpen;
-    private volatile BooleanSupplier isAlive = () -> true;
+    private volatile @Nullable Throwable startFailure;
 
     public ServiceRuntime(
             Service<E, K, S, I, F> service,
@@ -186,7 +191,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 configuration.outbox(),
                 (transaction, id, reason, now) ->
                         DeadLetters.park(transaction, participant, contract.privacy(), id, reason, now));
-        sweeping = Waits.thread("outbox-sweep", () -> sweep.run(machine));
+        sweeping = Waits.thread("outbox-sweep", this::isStopping, () -> sweep.run(machine));
         deliveries = new Deliveries(
                 database.contextOf(participant, machine, sweep),
                 new EventMessages<>(participant, contract),
@@ -200,7 +205,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 () -> Availability.require(Transactions.of(resources.database())));
         var surroundings = new BatchLoop.Surroundings(database, relay, machine, resources.meters());
         decider = service.map(it -> new DeciderLoop<>(it, configuration, surroundings, sweep, deliveries.meters()));
-        deciding = decider.map(it -> Waits.thread("batches", it::run));
+        deciding = decider.map(it -> Waits.thread("batches", it::isStopped, it::run));
         this.handlers = handlers.apply(deliveries, this::deciderRoute);
         if (this.handlers.isEmpty()) {
             deliveries.addForAllTypes(deciderRoute(new Recipient(participant, null), participant.queue()));
@@ -298,7 +303,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     }
 
     private Optional<String> knownDatabaseProblem() {
-        return Optional.ofNullable(preparation.trouble())
+        return Optional.ofNullable(startFailure)
+                .map(it -> "the start failed: " + Failures.reason(it))
+                .or(() -> Optional.ofNullable(preparation.trouble()))
                 .or(() -> Optional.ofNullable(isOpen ? null : "database migrations have not finished yet"))
                 .or(() -> decider.map(it -> it.intake.trouble()))
                 .or(() -> Optional.ofNullable(sweep.outage()))
@@ -395,9 +402,13 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 sweep.capacity());
     }
 
-    /** Returns false if a thread that the service needs has ended although the service was not stopped. */
+    /** Returns false if the start has failed halfway or a background job keeps failing, unless the service is stopped. */
     public boolean isAlive() {
-        return isAlive.getAsBoolean() || stopping.getCount() == 0;
+        return (startFailure == null && Supervisor.PROCESS.isAlive()) || isStopping();
+    }
+
+    private boolean isStopping() {
+        return stopping.getCount() == 0;
     }
 
     /** Blocks until the tables are up to date, and does nothing else. */
@@ -413,20 +424,41 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     public void start(Waits.Task prepared) {
         relay.start();
         depths.start();
-        Thread starting = Waits.thread("startup", () -> run(prepared));
-        starting.start();
-        isAlive = () -> starting.isAlive()
-                || (sweeping.isAlive() && deciding.map(Thread::isAlive).orElse(true));
+        Waits.thread("startup", () -> run(prepared)).start();
     }
 
     private void run(Waits.Task prepared) throws InterruptedException {
+        if (startFailure != null) {
+            return;
+        }
         // Messages are consumed only once there is a database that can take them.
         preparation.run(stopping, this::checkTables);
-        prepared.run();
-        open();
-        sweeping.start();
-        deciding.ifPresent(Thread::start);
-        listen();
+        startOnce(() -> {
+            prepared.run();
+            open();
+            sweeping.start();
+            deciding.ifPresent(Thread::start);
+            listen();
+        });
+    }
+
+    /** A second run would start some parts twice, so a failure here needs a restart of the process. */
+    private void startOnce(Waits.Task parts) throws InterruptedException {
+        if (startFailure != null) {
+            return;
+        }
+        try {
+            parts.run();
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Throwable e) {
+            startFailure = e;
+            preparation.refused.complete(null);
+            log.error(
+                    "{} could not start, and its liveness check fails. Fix the cause and restart it",
+                    participant.name(),
+                    e);
+        }
     }
 
     private List<String> checkTables() throws SQLException {
@@ -443,7 +475,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         catchUp.ifPresentOrElse(
                 late -> Waits.thread("catch-up", () -> {
                             if (late.run()) {
-                                consume();
+                                startOnce(this::consume);
                             }
                         })
                         .start(),

@@ -7,9 +7,11 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
+import com.rabbitmq.client.impl.AMQConnection;
 import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.supervision.Supervisor;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -42,6 +44,7 @@ public final class Link implements AutoCloseable {
     private static final Duration STEADY = Duration.ofSeconds(1);
 
     private static final int CLOSE_MILLIS = 2000;
+    private static final Duration MEMORY_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** Opens connections; a {@code ConnectionFactory} with its addresses and a name. */
     public interface Opener {
@@ -55,6 +58,10 @@ public final class Link implements AutoCloseable {
     private final AtomicReference<CompletableFuture<String>> nextChange =
             new AtomicReference<>(new CompletableFuture<>());
     private @Nullable Connection connection;
+
+    /** The last connection until it is closed for certain. Only on the link's thread. */
+    private @Nullable Connection unclosed;
+
     private String trouble = "not connected yet";
     private volatile boolean blocked;
     private volatile @Nullable Long unblockedAt;
@@ -151,11 +158,14 @@ public final class Link implements AutoCloseable {
         boolean wasDropped = false;
         while (!closed.isDone()) {
             try {
+                closeLast();
+                long outOfMemoryErrors = Supervisor.PROCESS.outOfMemoryErrors();
                 Connection opened = opener.open(name);
+                unclosed = opened;
                 if (!wasDropped) {
                     log.info("Broker connection {} is open: {}", name, opened);
                 }
-                wasDropped = !hold(opened);
+                wasDropped = !hold(opened, outOfMemoryErrors);
                 if (!wasDropped) {
                     backoff.reset();
                     continue;
@@ -170,10 +180,11 @@ public final class Link implements AutoCloseable {
             }
             Waits.happens(closed, backoff.next());
         }
+        closeLast();
     }
 
     /** Offers the connection until it is closed. Returns whether it was open for long enough to count as a success. */
-    private boolean hold(Connection opened) throws InterruptedException {
+    private boolean hold(Connection opened, long outOfMemoryErrors) throws InterruptedException {
         var gone = new CompletableFuture<String>();
         opened.addBlockedListener(
                 why -> {
@@ -207,11 +218,33 @@ public final class Link implements AutoCloseable {
         if (isSteady) {
             problems.allEnded("Broker connection %s is stable again".formatted(name));
         }
-        ended.join();
-        blocked = false;
+        while (!Waits.happens(ended, MEMORY_CHECK_INTERVAL)) {
+            // Any thread may have dropped a delivery, an acknowledgement or a confirm, including the client's threads.
+            if (Supervisor.PROCESS.hasRegainedMemorySince(outOfMemoryErrors)) {
+                log.warn(
+                        "The process ran out of memory, so broker connection {} is reopened. Unfinished messages are"
+                                + " delivered and published again",
+                        name);
+                break;
+            }
+        }
         // The link may have been closed while this connection was being opened.
-        opened.abort(CLOSE_MILLIS);
+        closeLast();
         return isSteady;
+    }
+
+    private void closeLast() {
+        Connection last = unclosed;
+        if (last == null) {
+            return;
+        }
+        blocked = false;
+        last.abort(CLOSE_MILLIS);
+        // If the client's reading thread has died, nothing else closes the channels and notifies their consumers.
+        if (!closed.isDone() && last instanceof AMQConnection client) {
+            client.shutdown(null, false, null, true);
+        }
+        unclosed = null;
     }
 
     private synchronized void tell(String reason) {

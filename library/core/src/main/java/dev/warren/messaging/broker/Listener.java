@@ -152,6 +152,10 @@ public final class Listener implements AutoCloseable {
             long restoredAt = System.nanoTime();
             var over = endOf(subscription);
             while (!Waits.happens(over, tick(subscription))) {
+                if (!connection.isOpen()) {
+                    // The client's notification is lost if it runs out of memory.
+                    throw connection.getCloseReason();
+                }
                 if (subscription == null) {
                     subscription = subscribeIfOpen(channel, queue);
                     over = endOf(subscription);

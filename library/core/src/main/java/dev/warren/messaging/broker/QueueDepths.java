@@ -12,10 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,12 +27,12 @@ import org.slf4j.LoggerFactory;
 public final class QueueDepths implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(QueueDepths.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final Link link;
     private final List<String> queues;
     private final Map<String, Double> ready = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("queue-depths").daemon().factory());
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private @Nullable Channel channel;
     private volatile long respondedAt = System.nanoTime();
 
@@ -61,8 +59,13 @@ public final class QueueDepths implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(
-                () -> link.current().ifPresentOrElse(this::look, ready::clear), 0, 5, TimeUnit.SECONDS);
+        Waits.thread("queue-depths", closing::isDone, this::run).start();
+    }
+
+    private void run() throws InterruptedException {
+        do {
+            link.current().ifPresentOrElse(this::look, ready::clear);
+        } while (!Waits.happens(closing, INTERVAL));
     }
 
     /** The broker closes the channel when a queue is not there: the next one is looked at on another. */
@@ -86,6 +89,6 @@ public final class QueueDepths implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdown();
+        closing.complete(null);
     }
 }

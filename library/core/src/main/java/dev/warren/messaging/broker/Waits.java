@@ -3,11 +3,13 @@ package dev.warren.messaging.broker;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /** Threads that go on until they are interrupted, and how they wait for things that happen once. */
@@ -21,15 +23,25 @@ public final class Waits {
         void run() throws InterruptedException;
     }
 
-    /** A thread that keeps no process alive, to be started. */
+    /**
+     * Returns an unstarted daemon thread that runs the task until it returns or is interrupted. After any other failure,
+     * the {@link Supervisor} runs it again.
+     */
     public static Thread thread(String name, Task task) {
-        return Thread.ofPlatform().name(name).daemon().unstarted(() -> {
-            ConnectionWatchdog.runsBackgroundJob();
+        return thread(name, () -> false, () -> {
             try {
                 task.run();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        });
+    }
+
+    /** Like the other method, for a task that calls application code: only the stop ends it, not an interrupt. */
+    public static Thread thread(String name, BooleanSupplier isStopped, Task task) {
+        return Supervisor.PROCESS.thread(name, isStopped, () -> {
+            ConnectionWatchdog.runsBackgroundJob();
+            task.run();
         });
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,13 +22,23 @@ final class Backlog {
     private final Map<Object, Queue<Task>> behind = new HashMap<>();
 
     private final Queue<Runnable> errands = new ArrayDeque<>();
+
+    /** The thread that has taken each unfinished task. */
+    private final Map<Task, Thread> taken = new IdentityHashMap<>();
+
     private boolean closed;
 
     synchronized void add(Task task) {
         Queue<Task> waiting = behind.get(task.key());
         if (waiting == null) {
-            behind.put(task.key(), new ArrayDeque<>(0));
-            makeReady(task);
+            try {
+                behind.put(task.key(), new ArrayDeque<>(0));
+                makeReady(task);
+            } catch (OutOfMemoryError e) {
+                // No task would ever release the key.
+                behind.remove(task.key());
+                throw e;
+            }
         } else {
             waiting.add(task);
         }
@@ -55,17 +66,30 @@ final class Backlog {
         if (!errands.isEmpty()) {
             return errands.remove();
         }
-        Task first = ready.remove();
+        Task first = takeReady();
         var tasks = new ArrayList<>(List.of(first));
         while (tasks.size() < first.handler().execution().batchSize() && canJoin(first, ready.peek())) {
-            tasks.add(ready.remove());
+            tasks.add(takeReady());
         }
         return work.apply(tasks);
     }
 
     /** Takes the first ready task without waiting, if it is wanted and no errand is ahead of it. */
     synchronized @Nullable Task poll(Predicate<Task> wanted) {
-        return !closed && errands.isEmpty() && !ready.isEmpty() && wanted.test(ready.element()) ? ready.remove() : null;
+        return !closed && errands.isEmpty() && !ready.isEmpty() && wanted.test(ready.element()) ? takeReady() : null;
+    }
+
+    /** Like each change here, it allocates before it removes, so that a full heap loses no task. */
+    private Task takeReady() {
+        taken.put(ready.element(), Thread.currentThread());
+        return ready.remove();
+    }
+
+    /** Returns the tasks that the current thread has taken, and has neither finished nor put back. */
+    synchronized List<Task> unfinished() {
+        return taken.keySet().stream()
+                .filter(task -> Thread.currentThread().equals(taken.get(task)))
+                .toList();
     }
 
     private static boolean canJoin(Task first, @Nullable Task next) {
@@ -77,20 +101,22 @@ final class Backlog {
 
     /** Lets the next task with the same key run. */
     synchronized void finish(Task task) {
-        Task next = Objects.requireNonNull(
-                        behind.get(task.key()),
-                        "Internal error: a handler call finished that was not registered as running")
-                .poll();
+        Queue<Task> waiting = Objects.requireNonNull(
+                behind.get(task.key()), "Internal error: a handler call finished that was not registered as running");
+        Task next = waiting.peek();
         if (next == null) {
             behind.remove(task.key());
         } else {
             makeReady(next);
+            waiting.remove();
         }
+        taken.remove(task);
     }
 
     /** Returns a task that was taken but not started. */
     synchronized void putBack(Task task) {
         makeReady(task);
+        taken.remove(task);
     }
 
     private void makeReady(Task task) {
@@ -101,9 +127,9 @@ final class Backlog {
     /** Without this, every reconnection would add the same messages again behind a handler that hangs. */
     synchronized void removeStale() {
         behind.values().forEach(waiting -> waiting.removeIf(Task::isStale));
-        var stale = new ArrayList<Task>();
-        ready.removeIf(task -> task.isStale() && stale.add(task));
-        stale.forEach(this::finish);
+        ready.stream().filter(Task::isStale).forEach(task -> taken.put(task, Thread.currentThread()));
+        ready.removeIf(taken::containsKey);
+        unfinished().forEach(this::finish);
     }
 
     synchronized void close() {

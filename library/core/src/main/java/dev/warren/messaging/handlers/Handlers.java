@@ -37,8 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -78,8 +76,6 @@ public final class Handlers implements QueueConsumer {
     private final Environment environment;
     private final Duration shutdownTimeout;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("handler-timer").daemon().factory());
     private final Map<String, Workers> workers = new HashMap<>();
     private final Deliveries deliveries;
     private volatile boolean ownsDeliveries;
@@ -166,7 +162,7 @@ public final class Handlers implements QueueConsumer {
                     .register(meters);
         }
         workers.values().forEach(Workers::start);
-        var unused = timer.scheduleWithFixedDelay(this::inspect, 1, 1, TimeUnit.SECONDS);
+        Waits.thread("handler-timer", this::inspect).start();
     }
 
     @Override
@@ -226,9 +222,11 @@ public final class Handlers implements QueueConsumer {
                 workers.get(group(handler)), "Internal error: no thread pool was created for the handler");
     }
 
-    private void inspect() {
-        monitor.logOverdue();
-        workers.values().forEach(group -> group.backlog.removeStale());
+    private void inspect() throws InterruptedException {
+        while (!stopping.await(1, TimeUnit.SECONDS)) {
+            monitor.logOverdue();
+            workers.values().forEach(group -> group.backlog.removeStale());
+        }
     }
 
     @Override
@@ -328,7 +326,6 @@ public final class Handlers implements QueueConsumer {
         }
         stopping.countDown();
         deliveries.outages().stop();
-        timer.shutdown();
         queues.close();
         sources.close();
         workers.values().forEach(group -> group.backlog.close());

@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import dev.warren.internal.consume.Outages.AbandonedException;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +43,8 @@ final class Workers implements Executor {
     Workers(String name, int concurrency, ConnectionBudget.Share connections, Shared shared) {
         this.connections = connections;
         this.shared = shared;
-        var factory = Thread.ofPlatform().name(name + "-", 0).daemon().factory();
         threads = IntStream.range(0, concurrency)
-                .mapToObj(i -> factory.newThread(this::run))
+                .mapToObj(i -> Supervisor.PROCESS.thread(name + "-" + i, () -> false, this::run))
                 .toList();
     }
 
@@ -77,7 +77,16 @@ final class Workers implements Executor {
         return true;
     }
 
+    /** Returns the tasks that a failure has left with this thread to the broker, and frees their keys. */
+    private void releaseUnfinished() {
+        for (Task task : backlog.unfinished()) {
+            Link.abort(task.delivery().channel());
+            backlog.finish(task);
+        }
+    }
+
     private void run() {
+        releaseUnfinished();
         while (true) {
             try {
                 Runnable work = backlog.take(tasks -> () -> work(tasks));
@@ -92,14 +101,20 @@ final class Workers implements Executor {
     }
 
     private void work(List<Task> tasks) {
-        List<Task> notStarted = List.of();
         try {
-            notStarted = handle(tasks);
+            var notStarted = handle(tasks).stream().map(Task::number).collect(Collectors.toSet());
+            for (Task task : tasks) {
+                if (notStarted.contains(task.number())) {
+                    backlog.putBack(task);
+                } else {
+                    backlog.finish(task);
+                }
+            }
         } catch (AbandonedException e) {
             // The tasks may be from several channels, and the broker requeues only those of a closed one.
-            tasks.forEach(task -> Link.abort(task.delivery().channel()));
+            releaseUnfinished();
         } catch (RuntimeException | Error e) {
-            tasks.forEach(task -> Link.abort(task.delivery().channel()));
+            releaseUnfinished();
             log.error(
                     "The outcome of {} messages could not be recorded; they will be redelivered. If this repeats, fix"
                             + " the cause",
@@ -107,14 +122,6 @@ final class Workers implements Executor {
                     e);
         } finally {
             MDC.clear();
-            var returned = notStarted.stream().map(Task::number).collect(Collectors.toSet());
-            tasks.forEach(task -> {
-                if (returned.contains(task.number())) {
-                    backlog.putBack(task);
-                } else {
-                    backlog.finish(task);
-                }
-            });
         }
     }
 

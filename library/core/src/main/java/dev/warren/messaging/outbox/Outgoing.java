@@ -7,6 +7,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -179,5 +180,15 @@ public abstract class Outgoing {
     /** The rows of confirmed messages are deleted; called after the commit, so that no sweep offers them in between. */
     public void forget(List<UUID> deleted) {
         deleted.forEach(id -> release(held.remove(id)));
+    }
+
+    /**
+     * Forgets every message that is not waiting, so that the sweep offers it again if it is still in the outbox. Call it
+     * while nothing is in flight, after a failure that may have dropped a message or its confirm.
+     */
+    void forgetTaken() {
+        var taken = new HashSet<>(held.keySet());
+        waiting.forEach(message -> taken.remove(message.id()));
+        forget(List.copyOf(taken));
     }
 }

@@ -16,6 +16,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -138,10 +139,19 @@ public final class Relay extends Outgoing implements AutoCloseable {
 
     private void run() throws InterruptedException {
         var backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+        // This may be a restart.
+        boolean mayHaveDropped = true;
+        long outOfMemoryErrors = 0;
         while (true) {
             Connection connection = link.await();
             if (connection == null) {
                 return;
+            }
+            if (mayHaveDropped || outOfMemoryErrors != Supervisor.PROCESS.outOfMemoryErrors()) {
+                outOfMemoryErrors = Supervisor.PROCESS.outOfMemoryErrors();
+                lanes = List.of();
+                forgetTaken();
+                mayHaveDropped = false;
             }
             long since = System.nanoTime();
             try {
@@ -154,6 +164,8 @@ public final class Relay extends Outgoing implements AutoCloseable {
                 backoff.reset();
             } catch (IOException | TimeoutException | RuntimeException | Error e) {
                 // Whatever it was, this is the only thread that publishes.
+                mayHaveDropped = e instanceof Error
+                        || (e instanceof RuntimeException && !(e instanceof ShutdownSignalException));
                 if (wasRefused) {
                     // The refusal is reported once its message is known, and the other messages need no pause.
                     wasRefused = false;

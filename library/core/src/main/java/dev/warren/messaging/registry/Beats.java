@@ -9,6 +9,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
 import dev.warren.messaging.registry.RegistryEvent.Left;
+import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.topology.Definitions;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
@@ -103,7 +104,10 @@ final class Beats {
         if (next != null) {
             next.cancel(false);
         }
-        next = thread.schedule(this::beat, millis, TimeUnit.MILLISECONDS);
+        next = thread.schedule(
+                Supervisor.PROCESS.restarting("heartbeat", thread::isShutdown, this::beat),
+                millis,
+                TimeUnit.MILLISECONDS);
     }
 
     private void beat() {
@@ -136,7 +140,6 @@ final class Beats {
         } catch (IOException | ShutdownSignalException e) {
             log.debug("Could not publish a service registry message: {}", e.getMessage());
         } catch (RuntimeException e) {
-            // Thrown on, it would end the heartbeats for good.
             problems.occurred(
                     "publishing",
                     "Could not publish a service registry message; heartbeats continue at the next interval",

@@ -59,7 +59,7 @@ public final class Cleaner implements AutoCloseable {
      * @param databaseIsReady whether the tables are there and can be reached; asked before every round
      */
     public void start(BooleanSupplier databaseIsReady) {
-        thread = Waits.thread("cleaning", () -> run(databaseIsReady));
+        thread = Waits.thread("cleaning", stopping::isDone, () -> run(databaseIsReady));
         thread.start();
     }
 

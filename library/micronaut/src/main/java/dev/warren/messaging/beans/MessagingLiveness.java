@@ -10,7 +10,7 @@ import io.micronaut.management.health.indicator.annotation.Liveness;
 import jakarta.inject.Singleton;
 import org.reactivestreams.Publisher;
 
-/** Liveness of the runtime: a service whose deciding thread has ended handles nothing any more, and only a restart helps. */
+/** Liveness of the runtime: down if a background job cannot be started again, so that only a restart helps. */
 @Singleton
 @Liveness
 @Requires(beans = Messaging.class)
@@ -26,7 +26,7 @@ final class MessagingLiveness implements HealthIndicator {
     public Publisher<HealthResult> getResult() {
         boolean isAlive = messaging.runtime().map(runtime -> runtime.isAlive()).orElse(true);
         return Publishers.just(HealthResult.builder("batches", isAlive ? HealthStatus.UP : HealthStatus.DOWN)
-                .details(isAlive ? "running" : "the message processing thread has stopped; restart the service")
+                .details(isAlive ? "running" : "a background job cannot run; see the log, and restart the service")
                 .build());
     }
 }

@@ -1,0 +1,5 @@
+/** Keeps background jobs running. Every other package may use it, so it depends on none of them. */
+@NullMarked
+package dev.warren.messaging.supervision;
+
+import org.jspecify.annotations.NullMarked;
