@@ -65,6 +65,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The low-level API for running one service with a {@link Decider}, intended for framework integrations. Most
@@ -403,13 +404,16 @@ public final class Messaging implements AutoCloseable {
     }
 
     /**
-     * Ends the process, as {@code messaging.migrations.only} promises. An exception would end it with a non-zero exit code, which fails
-     * the init containers of existing deployments.
+     * Ends the process, as {@code messaging.migrations.only} promises. An exception could not report success to an init
+     * container, and after a failure the application's threads could keep the process alive.
      */
     private static void migrateAndEnd(ServiceRuntime<?, ?, ?, ?, ?> runtime) {
         try {
             runtime.migrate();
             System.exit(0);
+        } catch (IllegalStateException e) {
+            LoggerFactory.getLogger(Messaging.class).error("The process ends because {}", e.getMessage(), e.getCause());
+            System.exit(1);
         } catch (InterruptedException e) {
             throw new IllegalStateException("The migration was interrupted before the tables were up to date", e);
         }

@@ -6,6 +6,7 @@ import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.migrations.Migrations;
+import dev.warren.messaging.migrations.MigrationsDelayed;
 import dev.warren.messaging.migrations.UnsupportedDatabaseException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class Preparation {
 
     private static final Logger log = LoggerFactory.getLogger(Preparation.class);
+
+    /** Connection, login, no database yet, deadlock, resources, shutdown, read-only after a failover, lock timeout. */
+    private static final String TRANSIENT_STATES = "(08|28|3D|40|53)...|57P..|25006|55P03";
 
     private final ProblemLog failures = new ProblemLog(log);
     private final Migrations migrations;
@@ -56,7 +61,26 @@ final class Preparation {
         List<String> problems() throws SQLException;
     }
 
+    /** Retries after any failure, because an operator can fix it while the service reports it. */
     void run(CountDownLatch stopping, Check check) throws InterruptedException {
+        run(stopping, check, failure -> true);
+    }
+
+    /** @throws IllegalStateException after a failure that waiting does not fix */
+    void migrate(CountDownLatch stopping) throws InterruptedException {
+        run(stopping, List::of, Preparation::isTransient);
+    }
+
+    /** Stricter than for a message: a table that a script cannot find is the script's fault. */
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof MigrationsDelayed
+                || Failures.causes(failure).stream()
+                        .anyMatch(it -> it instanceof SQLException sql
+                                && (sql.getSQLState() == null
+                                        || sql.getSQLState().matches(TRANSIENT_STATES)));
+    }
+
+    private void run(CountDownLatch stopping, Check check, Predicate<Throwable> isRetried) throws InterruptedException {
         var backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
         do {
             try {
@@ -74,6 +98,9 @@ final class Preparation {
                 String reason = UntrustedPeerException.of("the database", e)
                         .map(Throwable::getMessage)
                         .orElseGet(() -> "database migrations cannot be applied: " + firstLine(e) + remedy(e));
+                if (!isRetried.test(e)) {
+                    throw new IllegalStateException(reason, e);
+                }
                 failures.occurred(reason, "Database setup failed and will be retried: " + reason);
                 trouble = reason;
                 if (e instanceof UnsupportedDatabaseException || e instanceof NameClashException) {

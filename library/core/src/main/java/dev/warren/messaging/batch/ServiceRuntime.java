@@ -411,9 +411,13 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         return stopping.getCount() == 0;
     }
 
-    /** Blocks until the tables are up to date, and does nothing else. */
+    /**
+     * Blocks until the tables are up to date, and does nothing else. It waits for an unavailable database.
+     *
+     * @throws IllegalStateException if a migration is broken or refused
+     */
     public void migrate() throws InterruptedException {
-        preparation.run(stopping, List::of);
+        preparation.migrate(stopping);
     }
 
     /**
