@@ -60,7 +60,7 @@ public final class ContractServiceBuilder {
     }
 
     private <I, S> Saga<I, S> start(Supplier<Commands<I, S>> serve) {
-        var parts = new ServiceParts(service, engine, null);
+        var parts = new ServiceParts(service, engine.engine(), null);
         var saga = new Saga<>(new Warren(parts), serve.get());
         parts.answerRequests();
         return saga;

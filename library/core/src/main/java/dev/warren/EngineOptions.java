@@ -5,13 +5,13 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.check.Deployment;
 import dev.warren.internal.management.ManagementAddress;
 import dev.warren.internal.schema.Schema;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Messaging.Infrastructure;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.broker.Tls;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.runtime.Dependencies;
+import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -75,7 +75,7 @@ final class EngineOptions {
             settings.put(setting, ManagementAddress.uris(value));
             return;
         }
-        var type = Messaging.SETTINGS.stream()
+        var type = Engine.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .filter(known -> known.name().equals(setting))
                 .map(known -> MethodType.methodType((Class<?>) rawOf(known.type()))
@@ -112,15 +112,15 @@ final class EngineOptions {
                 nodes);
     }
 
-    Messaging newEngine() {
+    Engine newEngine() {
         DataSource tables = given(database, "database");
         // There may be several services in one process.
         var ownMeters = new CompositeMeterRegistry();
         ownMeters.config().commonTags("service", service);
         ownMeters.add(meters).add(new Statistics.Meters());
-        return new Messaging(
+        return new Engine(
                 (setting, type) -> settings.get(setting),
-                new Infrastructure(
+                new Dependencies(
                         given(broker, "broker"),
                         nodes,
                         tables,

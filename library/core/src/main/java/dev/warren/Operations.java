@@ -6,7 +6,6 @@ import dev.warren.internal.search.MessageKeys;
 import dev.warren.internal.search.Search;
 import dev.warren.internal.search.SearchIndex;
 import dev.warren.internal.search.StoredMessages;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.events.EventMessages;
@@ -14,6 +13,7 @@ import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.migrations.BackgroundIndex;
+import dev.warren.messaging.runtime.Engine;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Programs;
 import java.util.List;
@@ -32,32 +32,32 @@ public final class Operations {
     private final DeadLetterGroups deadLetterGroups;
     private final BackgroundIndex causeIndex;
     private final Search search;
-    private final Messaging messaging;
+    private final Engine engine;
 
-    Operations(Description description, Messaging messaging, List<HandlerDefinition> handlers) {
-        var infrastructure = messaging.infrastructure();
+    Operations(Description description, Engine engine, List<HandlerDefinition> handlers) {
+        var infrastructure = engine.dependencies();
         var participant = description.participant();
         service = description.name;
         sagas = description.sagas.programs(description.codec, description.events());
         statistics = new Statistics(participant, handlers, infrastructure.meters());
         scheduledEvents = new ScheduledEvents(participant, infrastructure.database(), infrastructure.clock());
         log = new OperatorLog(infrastructure.database(), infrastructure.clock());
-        deadLetterGroups = new DeadLetterGroups(messaging.deadLetters().orElseThrow(), infrastructure.database());
+        deadLetterGroups = new DeadLetterGroups(engine.service().deadLetters(), infrastructure.database());
         causeIndex = new BackgroundIndex(
                 DeadLetterGroups.INDEX,
                 DeadLetterGroups.INDEX_DEFINITION,
                 infrastructure.database(),
-                messaging.configuration().migrations());
+                engine.configuration().migrations());
         var keys = new MessageKeys(subjects(description));
         var index = new SearchIndex(
                 infrastructure.database(),
                 keys,
                 infrastructure.clock(),
-                messaging.configuration().migrations(),
+                engine.configuration().migrations(),
                 causeIndex);
         var messages = new StoredMessages(participant, infrastructure.database(), keys, infrastructure.clock());
         search = new Search(index, messages, sagas.names());
-        this.messaging = messaging;
+        this.engine = engine;
         index.start();
     }
 
@@ -89,7 +89,7 @@ public final class Operations {
 
     /** Returns empty for a service with a decider. */
     public Optional<Handlers> handlers() {
-        return messaging.handlers();
+        return engine.service().handlers();
     }
 
     public String service() {

@@ -4,13 +4,13 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.internal.consume.OpenDeliveries;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.runtime.Dependencies;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Finds the messages of a service that are not handled yet: in its outbox, in its queues and in this instance. */
-record PendingWork(Participant service, Messaging.Infrastructure infrastructure, OpenDeliveries deliveries) {
+record PendingWork(Participant service, Dependencies infrastructure, OpenDeliveries deliveries) {
 
     /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
     private static final String OUTBOX =

@@ -6,10 +6,11 @@ import dev.warren.internal.limit.Guard;
 import dev.warren.internal.saga.SagaInterceptors;
 import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
@@ -31,20 +32,20 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
     final SagaReleaseCheck release;
 
     private final Description service;
-    private final Messaging messaging;
+    private final Engine host;
     private final Publisher publisher;
     private final SagaEngine engine;
     private final SagaTable table;
     private final SagaTransactions transactions;
 
-    SagaRuntime(Description service, Messaging messaging, Publisher publisher) {
+    SagaRuntime(Description service, Engine host, Publisher publisher) {
         this.service = service;
-        this.messaging = messaging;
+        this.host = host;
         this.publisher = publisher;
-        var infrastructure = messaging.infrastructure();
+        var infrastructure = host.dependencies();
         Programs programs = service.sagas.programs(service.codec, service.events());
         var services = SagaServices.of(
-                messaging.configuration().effectConcurrency(),
+                host.configuration().effectConcurrency(),
                 programs.definitions(),
                 new SagaInterceptors(service.publishInterceptors, service.consumeInterceptors));
         service.sagas.effects().forEach(it -> services.calls().limit(it.name(), it.limits()));
@@ -58,16 +59,15 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
     }
 
     /** Starts the engine, with the sagas as its decider if there are any. */
-    Messaging serve(Handlers.Application handlers) {
+    void serve(Handlers.Application handlers) {
         if (service.sagas.isEmpty()) {
-            messaging.start(service.participant(), service.contract(), handlers);
+            host.start(service.participant(), service.contract(), handlers);
         } else {
-            messaging.start(
+            host.start(
                     new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
                     handlers);
-            messaging.progress().add(Unfinished.Kind.DUE, engine.services()::unfinished);
+            host.progress().add(Unfinished.Kind.DUE, engine.services()::unfinished);
         }
-        return messaging;
     }
 
     Collection<Guard> guards() {
@@ -76,9 +76,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
 
     @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider
     private CompletableFuture<StoredSaga> submit(Command command) {
-        return ((Commands<Command, StoredSaga>)
-                        messaging.runtime().orElseThrow().commands())
-                .submit(command);
+        return ((Commands<Command, StoredSaga>) host.service().runtime().commands()).submit(command);
     }
 
     @Override
@@ -98,11 +96,14 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
                 from,
                 envelopes,
                 event,
-                messaging.handlers().map(Handlers::current).orElse(null));
+                host.started()
+                        .flatMap(RunningService::handlers)
+                        .map(Handlers::current)
+                        .orElse(null));
     }
 
     @Override
     public void expectDeadline() {
-        messaging.runtime().orElseThrow().expectDeadline();
+        host.service().runtime().expectDeadline();
     }
 }

@@ -4,7 +4,6 @@ import dev.warren.internal.check.StartupCheck;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.limit.Guard;
 import dev.warren.internal.schema.Schema;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.EventMessages;
@@ -12,6 +11,11 @@ import dev.warren.messaging.events.Message;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.messaging.runtime.Dependencies;
+import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.Lifecycle;
+import dev.warren.messaging.runtime.Lifecycle.Phase;
+import dev.warren.messaging.runtime.RunningService;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,14 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles what a {@link Warren} adds to the engine, and starts and stops it in order. */
+/** Assembles what a {@link Warren} adds to the engine, and passes it to the {@link Lifecycle}. */
 final class ServiceParts {
 
     private static final String TOO_MANY_CONNECTIONS = "53300";
-    final Messaging messaging;
+    final Engine engine;
+    private final Lifecycle lifecycle;
     /** Null if a framework has created the engine and closes it. */
     private final @Nullable StartupCheck check;
 
@@ -37,17 +42,18 @@ final class ServiceParts {
     private final Repeats repeats;
 
     final Description service;
-    final Messaging.Infrastructure infrastructure;
+    final Dependencies infrastructure;
     private @Nullable Requests requests;
-    private volatile @Nullable Operations operations;
+    private @Nullable Operations operations;
 
-    ServiceParts(Description service, Messaging messaging, @Nullable StartupCheck check) {
+    ServiceParts(Description service, Engine engine, @Nullable StartupCheck check) {
         this.service = service;
-        this.messaging = messaging;
+        this.engine = engine;
+        lifecycle = check == null ? new Lifecycle() : engine.lifecycle();
         this.check = check;
-        infrastructure = messaging.infrastructure();
-        Consumer<List<Message>> relay = it -> messaging.runtime().orElseThrow().relay(it);
-        var configuration = messaging.configuration();
+        infrastructure = engine.dependencies();
+        Consumer<List<Message>> relay = it -> engine.service().runtime().relay(it);
+        var configuration = engine.configuration();
         var messages = new EventMessages<>(
                 service.participant(), service.contract(configuration.versions()), configuration.encoding());
         commits = new CommitWatcher(infrastructure.database(), relay);
@@ -57,45 +63,49 @@ final class ServiceParts {
                 commits,
                 new CallersTransaction(
                         Schema.of(infrastructure.database()),
-                        () -> messaging.runtime().flatMap(it -> it.owner().location())),
+                        () -> engine.started()
+                                .flatMap(it -> it.runtime().owner().location())),
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 relay);
-        sagas = new SagaRuntime(service, messaging, publisher);
+        sagas = new SagaRuntime(service, engine, publisher);
         definitions = service.handlers(
                 Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
         repeats = new Repeats(
                 service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
+        lifecycle.add(Phase.APPLICATION, commits::close);
+        lifecycle.add(Phase.APPLICATION, sagas.release::close);
     }
 
-    Messaging serveHandlers() {
-        return sagas.serve(new Handlers.Application(
+    RunningService serveHandlers() {
+        sagas.serve(new Handlers.Application(
                 definitions,
                 service.consumeInterceptors,
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
                 sagas.release::beforeStart));
+        return engine.service();
     }
 
     void answerRequests() {
         if (!service.answers.isEmpty()) {
-            messaging.answer(service.requestFormats, service.answers);
+            engine.service().startAnswering(service.requestFormats, service.answers);
         }
     }
 
     /** Blocks until the tables are there; nothing is left running if it fails. */
-    <C> C start(Function<Messaging, C> serve, Duration timeout) throws InterruptedException {
+    <C> C start(Supplier<C> serve, Duration timeout) throws InterruptedException {
         try {
             Objects.requireNonNull(check).beforeStart();
-            C commands = serve.apply(messaging);
+            C commands = serve.get();
             requests();
-            messaging.awaitTables(timeout);
-            check.afterMigrations();
+            engine.service().awaitTables(timeout);
+            lifecycle.start(Phase.APPLICATION, check::afterMigrations, check::close);
             answerRequests();
             whenConnectionIsFree(timeout, () -> heldEvents().keepOrder(() -> awaitBroker(timeout)));
-            whenConnectionIsFree(timeout, repeats::start);
-            messaging.progress().add(Unfinished.Kind.DUE, repeats::overdue);
+            whenConnectionIsFree(timeout, () -> lifecycle.start(Phase.APPLICATION, repeats::start, repeats::close));
+            engine.progress().add(Unfinished.Kind.DUE, repeats::overdue);
             return commands;
         } catch (InterruptedException | RuntimeException e) {
             close();
@@ -135,9 +145,9 @@ final class ServiceParts {
     }
 
     Map<String, Object> health() {
-        var health = messaging.health();
+        var health = engine.service().health();
         var guards = new ArrayList<>(sagas.guards());
-        messaging.handlers().ifPresent(it -> guards.addAll(it.guards()));
+        engine.service().handlers().ifPresent(it -> guards.addAll(it.guards()));
         Guard.describe(guards, health);
         sagas.release.describe(health);
         if (check != null) {
@@ -148,29 +158,30 @@ final class ServiceParts {
 
     synchronized Requests requests() {
         if (requests == null) {
-            requests = messaging.requests(service.requestFormats);
+            requests = engine.service().startRequests(service.requestFormats);
         }
         return requests;
     }
 
     HeldEvents heldEvents() {
         return new HeldEvents(
-                messaging.participant(),
+                engine.service().participant(),
                 definitions,
                 infrastructure.database(),
-                messaging.runtime().orElseThrow(),
+                engine.service().runtime(),
                 infrastructure.clock());
     }
 
     synchronized Operations operations() {
         if (operations == null) {
-            operations = new Operations(service, messaging, definitions);
+            operations = new Operations(service, engine, definitions);
+            lifecycle.add(Phase.APPLICATION, operations::close);
         }
         return operations;
     }
 
     void awaitBroker(Duration timeout) throws InterruptedException {
-        String problem = messaging.runtime().orElseThrow().awaitConsuming(timeout);
+        String problem = engine.service().runtime().awaitConsuming(timeout);
         if (problem != null) {
             throw new IllegalStateException(
                     "%s did not start consuming within %s: %s".formatted(service.name, timeout, problem));
@@ -178,19 +189,6 @@ final class ServiceParts {
     }
 
     void close() throws InterruptedException {
-        // First, because handlers publish.
-        if (messaging.handlers().isPresent()) {
-            messaging.handlers().get().close();
-        }
-        if (operations != null) {
-            operations.close();
-        }
-        sagas.release.close();
-        repeats.close();
-        commits.close();
-        if (check != null) {
-            check.close();
-            messaging.close();
-        }
+        lifecycle.stop();
     }
 }

@@ -14,6 +14,8 @@ import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -50,12 +52,12 @@ import org.jspecify.annotations.Nullable;
 public final class Warren implements AutoCloseable {
 
     private final ServiceParts parts;
-    private final Messaging messaging;
+    private final Engine engine;
     private final Publisher publisher;
 
     Warren(ServiceParts parts) {
         this.parts = parts;
-        this.messaging = parts.messaging;
+        this.engine = parts.engine;
         this.publisher = parts.publisher;
     }
 
@@ -218,7 +220,10 @@ public final class Warren implements AutoCloseable {
     }
 
     private @Nullable Invocation currentInvocation() {
-        return messaging.handlers().map(Handlers::current).orElse(null);
+        return engine.started()
+                .flatMap(RunningService::handlers)
+                .map(Handlers::current)
+                .orElse(null);
     }
 
     /**
@@ -292,7 +297,10 @@ public final class Warren implements AutoCloseable {
     public void awaitIdle(Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         awaitBroker(timeout);
-        new PendingWork(parts.service.participant(), parts.infrastructure, messaging.openDeliveries())
+        new PendingWork(
+                        parts.service.participant(),
+                        parts.infrastructure,
+                        engine.service().openDeliveries())
                 .awaitNone(began, timeout);
     }
 
@@ -318,7 +326,7 @@ public final class Warren implements AutoCloseable {
     }
 
     private Handlers handlers() {
-        return messaging
+        return engine.service()
                 .handlers()
                 .orElseThrow(() -> new IllegalArgumentException(
                         parts.service.name + " uses a decider, so it has no handlers to pause or resume"));
@@ -326,7 +334,7 @@ public final class Warren implements AutoCloseable {
 
     /** Returns the service registry, which lists the running instances of all services. */
     public Registry registry() {
-        return messaging.registry().orElseThrow();
+        return engine.service().registry();
     }
 
     /** Returns access to the ordered events that are waiting for an earlier event. */
@@ -336,7 +344,7 @@ public final class Warren implements AutoCloseable {
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
     public DeadLetters deadLetters() {
-        return messaging.deadLetters().orElseThrow();
+        return engine.service().deadLetters();
     }
 
     /** Returns what the console needs beyond the stable API. The first call starts to build its index. */
@@ -366,7 +374,7 @@ public final class Warren implements AutoCloseable {
      * during a broker outage, because published events wait in the outbox.
      */
     public boolean isReady() {
-        return messaging.isReady();
+        return engine.service().isReady();
     }
 
     /**
@@ -375,7 +383,7 @@ public final class Warren implements AutoCloseable {
      * seconds, or if this service's start failed halfway. An outage of the database or the broker does not change it.
      */
     public boolean isAlive() {
-        return messaging.runtime().orElseThrow().isAlive();
+        return engine.service().runtime().isAlive();
     }
 
     /**

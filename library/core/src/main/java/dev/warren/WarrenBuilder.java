@@ -18,11 +18,11 @@ import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Effects;
-import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Tls;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -517,7 +518,7 @@ public final class WarrenBuilder {
         service.requireHandlers();
         service.requireReadableEvents();
         var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
-        parts.start(messaging -> parts.serveHandlers(), startupTimeout);
+        parts.start(parts::serveHandlers, startupTimeout);
         return new Warren(parts);
     }
 
@@ -529,7 +530,7 @@ public final class WarrenBuilder {
      */
     public <K extends Comparable<K>, S, I> Saga<I, S> start(Decider<K, S, I, Void> decider, States<K, S, I> states)
             throws InterruptedException {
-        return saga(messaging -> messaging.serve(participant(), contract(), decider, states));
+        return startDecider(decider, states, Optional.empty());
     }
 
     /**
@@ -539,14 +540,19 @@ public final class WarrenBuilder {
      */
     public <K extends Comparable<K>, S, I, F> Saga<I, S> start(
             Decider<K, S, I, F> decider, States<K, S, I> states, Effects<I, F> effects) throws InterruptedException {
-        return saga(messaging -> messaging.serve(participant(), contract(), decider, states, effects));
+        return startDecider(decider, states, Optional.of(effects));
     }
 
-    private <I, S> Saga<I, S> saga(Function<Messaging, Commands<I, S>> serve) throws InterruptedException {
+    private <K extends Comparable<K>, S, I, F> Saga<I, S> startDecider(
+            Decider<K, S, I, F> decider, States<K, S, I> states, Optional<Effects<I, F>> effects)
+            throws InterruptedException {
         service.requireNoHandlers();
         service.requireReadableEvents();
         var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
-        return new Saga<>(new Warren(parts), parts.start(serve, startupTimeout));
+        Commands<I, S> commands = parts.start(
+                () -> parts.engine.start(new Service<>(participant(), contract(), decider, states, effects), null),
+                startupTimeout);
+        return new Saga<>(new Warren(parts), commands);
     }
 
     /**

@@ -60,7 +60,7 @@ public final class Requests implements AutoCloseable {
     /** Where requests are asked and answered, for as long as a connection lives. */
     private record Line(Channel channel, String queue, ReentrantLock publishing) {}
 
-    /** Called by Warren; applications use {@link dev.warren.messaging.Messaging#requests}. */
+    /** Called by Warren; applications use {@code Messaging.requests}. */
     public Requests(String service, Link link, Formats formats, RequestSettings settings, Tracing tracing) {
         this.link = link;
         this.formats = formats;

@@ -1,0 +1,311 @@
+package dev.warren.messaging.runtime;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.warren.internal.consume.Deliveries;
+import dev.warren.internal.consume.OpenDeliveries;
+import dev.warren.internal.consume.RetryQueueWatch;
+import dev.warren.internal.consume.Route;
+import dev.warren.internal.health.ProgressMonitor;
+import dev.warren.internal.health.StoredWork;
+import dev.warren.internal.health.Unfinished.Kind;
+import dev.warren.internal.runtime.BrokerConnector;
+import dev.warren.internal.runtime.Resources;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.batch.QueueConsumer;
+import dev.warren.messaging.batch.ServiceRuntime;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.broker.Bindings;
+import dev.warren.messaging.broker.Links;
+import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.handlers.Environment;
+import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.journal.JournalAge;
+import dev.warren.messaging.journal.JournalReader;
+import dev.warren.messaging.journal.Receiver;
+import dev.warren.messaging.journal.Start;
+import dev.warren.messaging.registry.Profile;
+import dev.warren.messaging.registry.Registry;
+import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.requests.Answering;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.messaging.requests.Requests;
+import dev.warren.messaging.retry.UnknownTypes;
+import dev.warren.messaging.runtime.Lifecycle.Phase;
+import dev.warren.messaging.time.DatabaseClock;
+import dev.warren.messaging.time.Machine;
+import dev.warren.messaging.topology.Declaration;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of one service, which it assembles and passes to the {@link Lifecycle}. */
+@API(status = INTERNAL)
+public final class RunningService {
+
+    /** The parts that need the runtime's path of deliveries. */
+    private record Consumers(RetryQueueWatch retryQueues, Optional<Handlers> handlers) {}
+
+    private final Engine engine;
+    private final Dependencies dependencies;
+    private final Lifecycle lifecycle;
+    private final Participant participant;
+    private final Contract<?> contract;
+    private final Optional<Declaration> declaration;
+    private final Bindings bindings;
+    private final BrokerConnector connector;
+    private final Links links;
+    private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
+    private final RetryQueueWatch retryQueues;
+    private final Optional<Handlers> handlers;
+    private final DeadLetters deadLetters;
+    private final Registry registry;
+    private final CountDownLatch tables = new CountDownLatch(1);
+    private volatile Optional<Requests> requests = Optional.empty();
+
+    <E, K extends Comparable<K>, S, I, F> RunningService(
+            Engine engine,
+            Participant participant,
+            Contract<E> contract,
+            Optional<Service<E, K, S, I, F>> decider,
+            Handlers.@Nullable Application application) {
+        this.engine = engine;
+        this.participant = participant;
+        this.contract = contract;
+        dependencies = engine.dependencies();
+        lifecycle = engine.lifecycle();
+        MessagingConfiguration configuration = engine.configuration();
+        String name = participant.name();
+        DatabaseClock clock = dependencies.clock();
+        MeterRegistry meters = dependencies.meters();
+        boolean hasJournal = engine.topology.journal();
+        declaration = engine.topology.declare()
+                ? Optional.of(new Declaration(participant, contract, hasJournal))
+                : Optional.empty();
+        Optional<Bindings.Declarer> declarer = declaration.map(it -> it::declareMissing);
+        bindings = new Bindings(
+                participant,
+                configuration.managementUri(),
+                dependencies.broker(),
+                configuration.bindingsInterval(),
+                clock,
+                declarer);
+        connector =
+                new BrokerConnector(dependencies.broker(), dependencies.nodes(), declaration.orElse(null), bindings);
+        links = new Links(connector.link(name + " publishes", hasJournal), connector.link(name + " consumes"));
+        var machine = new Machine.Real(clock, dependencies.tracing());
+        var resources = new Resources(
+                configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
+        var consumers = new AtomicReference<Consumers>();
+        runtime = new ServiceRuntime<>(
+                participant, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
+                    var made = new Consumers(
+                            deliveries.retryQueueWatch(links.consuming()),
+                            Optional.ofNullable(application).map(it -> newHandlers(it, machine, deliveries, sagas)));
+                    consumers.set(made);
+                    return made.handlers().map(QueueConsumer.class::cast);
+                });
+        Consumers made = Objects.requireNonNull(consumers.get());
+        retryQueues = made.retryQueues();
+        handlers = made.handlers();
+        deadLetters = new DeadLetters(
+                participant,
+                dependencies.database(),
+                runtime::relay,
+                runtime.dryRun(),
+                new DeadLetters.Settings(
+                        engine.retention.inbox(), engine.deadLetterSettings.redriveRate(), contract.privacy()),
+                clock);
+        registry = new Registry(name, links, configuration.registry(), meters, clock);
+    }
+
+    @SuppressWarnings("deprecation") // the released record has a component for it
+    private Handlers newHandlers(
+            Handlers.Application application, Machine machine, Deliveries deliveries, Route.Sagas sagas) {
+        var environment = new Environment(
+                participant,
+                dependencies.database(),
+                dependencies.transactions(),
+                machine,
+                messages -> runtime.relay(messages),
+                application.relayIfCommitted(),
+                (delivery, event, span, routed) -> runtime.decide(delivery, event, span, routed));
+        var source = new Handlers.Source(
+                links.consuming(),
+                bindings,
+                new EventMessages<>(participant, contract),
+                new UnknownTypes(participant, this::isConsumedByPeer));
+        var created = new Handlers(
+                application,
+                environment,
+                source,
+                engine.configuration(),
+                engine.handlerSettings,
+                dependencies.meters(),
+                deliveries,
+                sagas);
+        lifecycle.add(Phase.HANDLERS, created::close);
+        return created;
+    }
+
+    private boolean isConsumedByPeer(String type) {
+        return registry.instances().stream()
+                .anyMatch(it -> it.service().equals(participant.name())
+                        && it.profile().consumes().contains(type));
+    }
+
+    /** Returns at once; the parts that need the tables start in the background. */
+    void start() {
+        measure();
+        registry.describe(this::profile);
+        lifecycle.add(Phase.RUNTIME, runtime.owner()::close);
+        lifecycle.start(Phase.RUNTIME, this::startRuntime, runtime::stop);
+        DatabaseClock clock = dependencies.clock();
+        lifecycle.start(
+                Phase.MAINTENANCE,
+                () -> engine.cleaner.start(() -> runtime.databaseTrouble() == null && clock.isShared()),
+                engine.cleaner::close);
+        lifecycle.start(Phase.MONITORING, registry::start, registry::close);
+        if (participant.readsJournal() || (engine.topology.declare() && engine.topology.journal())) {
+            var journalAge = new JournalAge(links.consuming(), clock, dependencies.meters());
+            lifecycle.start(Phase.MONITORING, journalAge::start, journalAge::close);
+        }
+    }
+
+    private void startRuntime() {
+        links.publishing().start();
+        links.consuming().start();
+        runtime.start(this::startOnTables);
+    }
+
+    /** The clock comes first, because nothing may be given up, claimed or cleaned before the time is known. */
+    private void startOnTables() throws InterruptedException {
+        DatabaseClock clock = dependencies.clock();
+        lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), runtime::isAtRest), clock::close);
+        lifecycle.start(Phase.MAINTENANCE, retryQueues::start, retryQueues::close);
+        lifecycle.start(
+                Phase.MAINTENANCE, () -> deadLetters.start(links.consuming(), runtime::isAtRest), deadLetters::close);
+        lifecycle.start(Phase.MONITORING, engine.progress()::start, engine.progress()::close);
+        // A caller that has waited for the tables may submit a command at once.
+        runtime.open();
+        tables.countDown();
+        registry.describe(this::profile);
+    }
+
+    private Profile profile() {
+        return Profile.of(
+                participant,
+                contract.types().stream().filter(participant::publishes).toList(),
+                isReady());
+    }
+
+    private void measure() {
+        Gauge.builder("warren.dead.letters", deadLetters, DeadLetters::parked)
+                .description(
+                        "Parked dead letters: messages that could not be handled and wait to be redriven or discarded")
+                .register(dependencies.meters());
+        ProgressMonitor progress = engine.progress();
+        progress.measure(dependencies.meters());
+        runtime.reportTo(progress, connector.deliveries());
+        handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
+        progress.add(Kind.RETRIES, retryQueues::overdue);
+        progress.add(
+                Kind.UNSENT,
+                new StoredWork(participant, dependencies.database(), dependencies.clock(), progress.threshold()));
+    }
+
+    /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */
+    public void awaitTables(Duration timeout) throws InterruptedException {
+        runtime.databaseRefused().thenRun(tables::countDown);
+        while (!tables.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                || runtime.databaseRefused().isDone()) {
+            if (!runtime.isMigrating()) {
+                throw new IllegalStateException(
+                        "%s cannot start: %s".formatted(participant.name(), runtime.databaseTrouble()));
+            }
+        }
+    }
+
+    /** Starts and returns the client that sends requests. Call it once. */
+    public Requests startRequests(Formats formats) {
+        var client = new Requests(
+                participant.name(), links.publishing(), formats, engine.requestSettings, dependencies.tracing());
+        client.measure(dependencies.meters());
+        lifecycle.start(Phase.REQUESTS, client::start, client::close);
+        requests = Optional.of(client);
+        return client;
+    }
+
+    /** Starts to handle requests. Call it once. */
+    public void startAnswering(Formats formats, List<Answer<?, ?>> answers) {
+        var answering =
+                new Answering(participant, links, formats, answers, engine.requestSettings, dependencies.tracing());
+        answering.measure(dependencies.meters());
+        lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+    }
+
+    /** Returns a reader with its own connection, which the caller starts and closes. */
+    public JournalReader journal(Start start, int prefetch, Receiver receiver) {
+        return new JournalReader(connector.link(participant.name() + " reads the journal"), start, prefetch, receiver);
+    }
+
+    public boolean isReady() {
+        return runtime.databaseTrouble() == null && !runtime.lacksTopology();
+    }
+
+    public Map<String, Object> health() {
+        var details = runtime.condition().inWords();
+        runtime.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
+        engine.progress().describe(details);
+        details.put("clock", Objects.requireNonNullElse(dependencies.clock().trouble(), "up"));
+        details.put("deadLetters", deadLetters.parked());
+        bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        Optional.of(runtime.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
+        retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
+        registry.problem().ifPresent(it -> details.put("registry", it));
+        declaration
+                .flatMap(Declaration::requestsProblem)
+                .or(() -> requests.flatMap(Requests::problem))
+                .ifPresent(it -> details.put("requests", it));
+        declaration.flatMap(Declaration::journalProblem).ifPresent(it -> details.put("journal", it));
+        handlers.ifPresent(it -> it.describe(details));
+        return details;
+    }
+
+    public Participant participant() {
+        return participant;
+    }
+
+    public ServiceRuntime<?, ?, ?, ?, ?> runtime() {
+        return runtime;
+    }
+
+    /** Returns empty if the service has only a decider. */
+    public Optional<Handlers> handlers() {
+        return handlers;
+    }
+
+    public OpenDeliveries openDeliveries() {
+        return connector.deliveries();
+    }
+
+    public Registry registry() {
+        return registry;
+    }
+
+    public DeadLetters deadLetters() {
+        return deadLetters;
+    }
+}
