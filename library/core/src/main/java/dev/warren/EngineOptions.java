@@ -12,11 +12,12 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.InstanceMeters;
+import dev.warren.messaging.runtime.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -114,21 +115,26 @@ final class EngineOptions {
 
     Engine newEngine() {
         DataSource tables = given(database, "database");
-        // There may be several services in one process.
-        var ownMeters = new CompositeMeterRegistry();
-        ownMeters.config().commonTags("service", service);
-        ownMeters.add(meters).add(new Statistics.Meters());
-        return new Engine(
-                (setting, type) -> settings.get(setting),
-                new Dependencies(
-                        given(broker, "broker"),
-                        nodes,
-                        tables,
-                        transactions == null ? Transactions.of(tables) : transactions,
-                        List.of(Predecessors.FORGOTTEN),
-                        ownMeters,
-                        tracing,
-                        new DatabaseClock(Clock.systemUTC())));
+        ConnectionFactory connections = given(broker, "broker");
+        var ownMeters = InstanceMeters.open(meters, service, connections.getVirtualHost());
+        try {
+            var engine = new Engine(
+                    (setting, type) -> settings.get(setting),
+                    new Dependencies(
+                            connections,
+                            nodes,
+                            tables,
+                            transactions == null ? Transactions.of(tables) : transactions,
+                            List.of(Predecessors.FORGOTTEN),
+                            ownMeters.registry().add(new Statistics.Meters()),
+                            tracing,
+                            new DatabaseClock(Clock.systemUTC())));
+            engine.lifecycle().add(Phase.METERS, ownMeters::close);
+            return engine;
+        } catch (RuntimeException e) {
+            ownMeters.close();
+            throw e;
+        }
     }
 
     private static Type rawOf(Type type) {

@@ -28,6 +28,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
+import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
@@ -463,7 +464,7 @@ public final class WarrenBuilder {
         service.requireReadableEvents();
     }
 
-    /** Sets the registry for Warren's metrics. The default is Micrometer's global registry. */
+    /** Sets the registry for Warren's metrics, which {@link Warren#close} removes. The default is Micrometer's global registry. */
     public WarrenBuilder meterRegistry(MeterRegistry meters) {
         engine.meters = meters;
         return this;
@@ -517,7 +518,7 @@ public final class WarrenBuilder {
     public Warren start() throws InterruptedException {
         service.requireHandlers();
         service.requireReadableEvents();
-        var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
+        var parts = newParts();
         parts.start(parts::serveHandlers, startupTimeout);
         return new Warren(parts);
     }
@@ -548,11 +549,21 @@ public final class WarrenBuilder {
             throws InterruptedException {
         service.requireNoHandlers();
         service.requireReadableEvents();
-        var parts = new ServiceParts(service, engine.newEngine(), new StartupCheck(deployment()));
+        var parts = newParts();
         Commands<I, S> commands = parts.start(
                 () -> parts.engine.start(new Service<>(participant(), contract(), decider, states, effects), null),
                 startupTimeout);
         return new Saga<>(new Warren(parts), commands);
+    }
+
+    private ServiceParts newParts() throws InterruptedException {
+        Engine created = engine.newEngine();
+        try {
+            return new ServiceParts(service, created, new StartupCheck(deployment()));
+        } catch (RuntimeException e) {
+            created.lifecycle().stop();
+            throw e;
+        }
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.warren.WarrenBuilder;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.search.Search;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
@@ -46,9 +45,6 @@ final class OutboxBackend implements Backend {
                 .executeWithoutResult(status -> transactions.inCurrent("handle events", Connection::getAutoCommit));
         WarrenBuilder builder = service.obtain().meterRegistry(meters.get());
         published = new PublishedTypes(builder.contract());
-        if (warren != null) {
-            removeStaleMeters(builder.participant().name());
-        }
         started = new CompletableFuture<>();
         try {
             warren = builder.transactions(new EventTransactions(transactions, this::awaitStart))
@@ -66,14 +62,6 @@ final class OutboxBackend implements Backend {
     /** A listener or an effect may publish, which needs the instance that is still starting. */
     private void awaitStart() {
         started.join();
-    }
-
-    /** A registry keeps the first meter of each name, and these would continue to read the stopped instance. */
-    private void removeStaleMeters(String name) {
-        MeterRegistry registry = meters.get();
-        Search own = Search.in(registry).name(it -> it.startsWith("warren.")).tag("service", name);
-        own.gauges().forEach(registry::remove);
-        own.functionCounters().forEach(registry::remove);
     }
 
     @Override
