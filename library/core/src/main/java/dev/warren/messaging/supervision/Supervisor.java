@@ -121,6 +121,7 @@ public final class Supervisor {
         private volatile long failures;
         private volatile long firstFailureAt;
         private volatile long lastFailureAt;
+        private Class<?> lastType = Void.class;
 
         Run(String name, BooleanSupplier isStopped, Job job) {
             this.name = name;
@@ -155,7 +156,8 @@ public final class Supervisor {
                 failures = 0;
                 firstFailureAt = System.nanoTime();
             }
-            boolean isLogged = failures++ % FAILURES_PER_LOG != 0;
+            boolean isLogged = failures++ % FAILURES_PER_LOG != 0 && failure.getClass() == lastType;
+            lastType = failure.getClass();
             do {
                 lastFailureAt = System.nanoTime();
                 if (isStopped.getAsBoolean()) {

@@ -18,15 +18,14 @@ class SupervisorTest {
     private final List<Error> logFailures = new CopyOnWriteArrayList<>();
     private final AtomicInteger runs = new AtomicInteger();
     private final Error failure = new AssertionError("the job failed");
-    private final Supervisor supervisor = new Supervisor(
-            (Logger) Proxy.newProxyInstance(
+    private final Logger log = (Logger) Proxy.newProxyInstance(
                     Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
                         if (!logFailures.isEmpty()) {
                             throw logFailures.removeFirst();
                         }
                         return logged.add(arguments[2]);
-                    }),
-            Duration.ofMillis(20));
+                    });
+    private final Supervisor supervisor = new Supervisor(log, Duration.ofMillis(20));
 
     private void failOnce() {
         if (runs.incrementAndGet() == 1) {
@@ -45,6 +44,21 @@ class SupervisorTest {
         await().until(() -> supervisor.hasRegainedMemorySince(0));
         assertThat(supervisor.hasRegainedMemorySince(supervisor.outOfMemoryErrors()))
                 .isFalse();
+    }
+
+    @Test
+    void a_repeated_failure_is_logged_once_but_a_different_one_at_once() {
+        var other = new NoClassDefFoundError();
+        var failures = List.of(failure, failure, other).iterator();
+        Supervisor.Job job = () -> {
+            if (failures.hasNext()) {
+                throw failures.next();
+            }
+        };
+
+        new Supervisor(log, Duration.ofMillis(500)).restarting("job", () -> false, job).run();
+
+        assertThat(logged).containsExactly(failure, other);
     }
 
     @Test
