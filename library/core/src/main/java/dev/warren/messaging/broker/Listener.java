@@ -27,6 +27,7 @@ public final class Listener implements AutoCloseable {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration TICK_WHILE_SUSPENDED = Duration.ofMillis(250);
     private static final Duration STOP = Duration.ofSeconds(2);
+    private static final Duration CHANNEL_CLOSE = Duration.ofSeconds(10);
 
     /** What a listener looks after besides its deliveries, in the order in which it does. By default nothing. */
     public interface Upkeep {
@@ -175,7 +176,10 @@ public final class Listener implements AutoCloseable {
             }
         } finally {
             if (!stopped.isDone()) {
-                channel.abort();
+                // The client waits for the broker's reply, which is lost if its reading thread runs out of memory.
+                Thread closing = Waits.thread("channel-close", () -> true, () -> Link.abort(channel));
+                closing.start();
+                closing.join(CHANNEL_CLOSE);
             }
         }
     }

@@ -19,12 +19,12 @@ class SupervisorTest {
     private final AtomicInteger runs = new AtomicInteger();
     private final Error failure = new AssertionError("the job failed");
     private final Logger log = (Logger) Proxy.newProxyInstance(
-                    Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-                        if (!logFailures.isEmpty()) {
-                            throw logFailures.removeFirst();
-                        }
-                        return logged.add(arguments[2]);
-                    });
+            Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
+                if (!logFailures.isEmpty()) {
+                    throw logFailures.removeFirst();
+                }
+                return logged.add(arguments[2]);
+            });
     private final Supervisor supervisor = new Supervisor(log, Duration.ofMillis(20));
 
     private void failOnce() {
@@ -56,7 +56,9 @@ class SupervisorTest {
             }
         };
 
-        new Supervisor(log, Duration.ofMillis(500)).restarting("job", () -> false, job).run();
+        new Supervisor(log, Duration.ofMillis(500))
+                .restarting("job", () -> false, job)
+                .run();
 
         assertThat(logged).containsExactly(failure, other);
     }
