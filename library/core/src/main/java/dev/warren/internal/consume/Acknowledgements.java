@@ -75,12 +75,18 @@ final class Acknowledgements {
         if (tags != null) {
             tags.finish(delivery.tag(), acknowledged);
             if (scheduled.add(delay)) {
-                background.schedule(
-                        () -> {
-                            scheduled.remove(delay);
-                            send();
-                        },
-                        prefetch < SMALL_PREFETCH ? Duration.ZERO : delay);
+                try {
+                    background.schedule(
+                            () -> {
+                                scheduled.remove(delay);
+                                send();
+                            },
+                            prefetch < SMALL_PREFETCH ? Duration.ZERO : delay);
+                } catch (OutOfMemoryError e) {
+                    // Otherwise no later acknowledgement would be scheduled.
+                    scheduled.remove(delay);
+                    throw e;
+                }
             }
         }
     }

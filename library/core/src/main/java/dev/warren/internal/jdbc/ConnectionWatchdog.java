@@ -3,6 +3,7 @@ package dev.warren.internal.jdbc;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.internal.jdbc.SessionProbe.Verdict;
+import dev.warren.messaging.supervision.Supervisor;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -101,7 +102,9 @@ public final class ConnectionWatchdog {
         uses.add(use);
         wasUsed = true;
         if (!running.get() && running.compareAndSet(false, true)) {
-            Thread.ofPlatform().name("database-watchdog").daemon().start(new ConnectionWatchdog()::run);
+            Supervisor.PROCESS
+                    .thread("database-watchdog", () -> false, new ConnectionWatchdog()::run)
+                    .start();
         }
         return use;
     }

@@ -65,7 +65,13 @@ final class Drain implements AutoCloseable {
             // What another instance has stored is counted later.
             boolean isQuiet = batch.isEmpty() && isCounted && !isOutage && letters.parked() == 0;
             if (!isQuiet || tick % (isAtRest.getAsBoolean() ? TICKS_AT_REST : TICKS_WHILE_BUSY) == 0) {
-                drain(batch);
+                try {
+                    drain(batch);
+                } catch (Error e) {
+                    // The job is started again without this batch, so the broker must deliver it again.
+                    batch.forEach(delivery -> Link.abort(delivery.channel()));
+                    throw e;
+                }
                 isCounted = batch.isEmpty();
             }
         }
