@@ -48,6 +48,9 @@ public final class OutboxSweep {
     private static final Duration TICK_WHILE_DRAINING = Duration.ofMillis(50);
     private static final Duration UNTIL_NEXT_POLL = Duration.ofSeconds(1);
 
+    /** Slightly longer than the pause between two polls of an idle service. */
+    private static final Duration CHECK_LASTS = Duration.ofMillis(4500);
+
     /** After this many rounds in a row with confirms, a quiet round in which to delete their rows is unlikely. */
     private static final int STEADY_ROUNDS = 5;
 
@@ -77,6 +80,7 @@ public final class OutboxSweep {
     private int claimLimit = MOST_CLAIMED;
     private volatile Backlog backlog = new Backlog(0, null);
     private volatile @Nullable String outage;
+    private volatile @Nullable Instant foundEmptyAt;
 
     /** Moves an outbox row to the dead letters. */
     public interface Parking {
@@ -127,6 +131,27 @@ public final class OutboxSweep {
 
     public boolean isIdle() {
         return polls.isIdle();
+    }
+
+    /**
+     * Checks that the outbox of an idle sweep is still empty, in a transaction that another job runs anyway. That saves the
+     * sweep's next poll. Without these calls, the sweep polls itself.
+     */
+    public void checkWhileIdle(Connection transaction, Instant now) throws SQLException {
+        if (!polls.isIdle()) {
+            return;
+        }
+        if (outbox.backlog(transaction, 1).messages() == 0) {
+            foundEmptyAt = now;
+        } else {
+            polls.wake();
+            wakeUps.offer(true);
+        }
+    }
+
+    private boolean isKnownToBeEmpty(Instant now) {
+        Instant at = foundEmptyAt;
+        return polls.isIdle() && at != null && Duration.between(at, now).abs().compareTo(CHECK_LASTS) < 0;
     }
 
     /** Why the database cannot be used, or null. */
@@ -192,7 +217,7 @@ public final class OutboxSweep {
         if (publishing && !wasPublishing) {
             polls.hurry();
         }
-        boolean isDue = polls.isDue(now);
+        boolean isDue = !isKnownToBeEmpty(now) && polls.isDue(now);
         if (failed && !isDue) {
             return;
         }

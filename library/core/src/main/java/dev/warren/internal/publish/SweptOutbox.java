@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outbox as its sweep reads it. While a long transaction holds back vacuum, the index keeps an entry for each deleted
  * row, and a scan from its beginning reads them all. Once that is slow, the sweep begins at the first row that it has last
- * seen. It still scans everything now and then, for rows that were committed late. Not thread-safe.
+ * seen. It still scans everything now and then, for rows that were committed late. A race between two threads can
+ * only leave a row to the next full scan.
  */
 @API(status = INTERNAL)
 public final class SweptOutbox extends Outbox {
@@ -32,8 +33,8 @@ public final class SweptOutbox extends Outbox {
 
     private final InstantSource clock;
     private final Duration claimAge;
-    private Instant nextFullScan = Instant.MIN;
-    private @Nullable Instant lowest;
+    private volatile Instant nextFullScan = Instant.MIN;
+    private volatile @Nullable Instant lowest;
 
     public SweptOutbox(InstantSource clock, Duration claimAge) {
         this.clock = clock;
@@ -58,7 +59,8 @@ public final class SweptOutbox extends Outbox {
 
     @Override
     protected Instant lowestClaim() {
-        return lowest == null ? super.lowestClaim() : lowest;
+        Instant known = lowest;
+        return known == null ? super.lowestClaim() : known;
     }
 
     /** An event that is scheduled for now is stored with a claim that has already expired. */

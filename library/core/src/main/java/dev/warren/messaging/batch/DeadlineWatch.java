@@ -3,6 +3,7 @@ package dev.warren.messaging.batch;
 import dev.warren.internal.health.Unfinished;
 import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.log.ProblemLog;
+import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.internal.publish.PollSchedule;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
@@ -44,6 +45,7 @@ final class DeadlineWatch<S, I> {
     private final Database database;
     private final States<?, S, I> states;
     private final Outgoing outgoing;
+    private final OutboxSweep sweep;
     private final PollSchedule polls = new PollSchedule();
     private boolean publishing;
     private boolean outageCounted;
@@ -56,10 +58,11 @@ final class DeadlineWatch<S, I> {
 
     private volatile long polledAt = System.nanoTime();
 
-    DeadlineWatch(Database database, States<?, S, I> states, Outgoing outgoing) {
+    DeadlineWatch(Database database, States<?, S, I> states, Outgoing outgoing, OutboxSweep sweep) {
         this.database = database;
         this.states = states;
         this.outgoing = outgoing;
+        this.sweep = sweep;
     }
 
     /** The number of deadlines that have expired and are not decided yet; from any thread. */
@@ -181,6 +184,7 @@ final class DeadlineWatch<S, I> {
                 && publishing
                 && states.due(transaction, now.plus(FAR), 1).isEmpty();
         if (isIdle) {
+            sweep.checkWhileIdle(transaction, now);
             polls.foundNothing();
         }
         deadlinesExpected =

@@ -68,7 +68,7 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
                 service.contract().publishing(configuration.versions()),
                 configuration.encoding());
         var outcomes = new Outcomes<I, S>(meters, machine.answerThreads());
-        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), surroundings.outgoing());
+        deadlines = new DeadlineWatch<>(surroundings.database(), service.states(), surroundings.outgoing(), outbox);
         intake = new Intake<>(surroundings.outgoing(), outbox, outcomes, machine, batchSize);
         effects = service.effects()
                 .map(performer -> new EffectRunner<>(

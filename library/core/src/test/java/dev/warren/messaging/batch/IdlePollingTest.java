@@ -40,6 +40,7 @@ class IdlePollingTest implements States<String, String, String> {
     private Instant published = now;
     private Instant deadline = Instant.MAX;
     private int waiting;
+    private int transactions;
     private int sweeps;
     private int deadlinePolls;
     private Duration extension = Duration.ZERO;
@@ -74,10 +75,18 @@ class IdlePollingTest implements States<String, String, String> {
         }
     };
     private final Broker broker = new Broker();
-    private final Database database = new Database(work -> work.in(CONNECTION), null, outbox, null, publishing);
-    private final DeadlineWatch<String, String> deadlines = new DeadlineWatch<>(database, this, broker);
+    private final Database database = new Database(
+            work -> {
+                transactions++;
+                work.in(CONNECTION);
+            },
+            null,
+            outbox,
+            null,
+            publishing);
     private final OutboxSweep sweep = new OutboxSweep(
             database.transactions(), outbox, broker, Settings.read(OutboxConfiguration.class, (name, type) -> null));
+    private final DeadlineWatch<String, String> deadlines = new DeadlineWatch<>(database, this, broker, sweep);
 
     /** Holds ten messages at a time. */
     private static final class Broker extends Outgoing {
@@ -103,7 +112,7 @@ class IdlePollingTest implements States<String, String, String> {
 
     @BeforeEach
     void itComesToRest() throws SQLException {
-        pass(2);
+        pass(10);
     }
 
     @Test
@@ -117,6 +126,24 @@ class IdlePollingTest implements States<String, String, String> {
 
         pass(1);
         assertThat(List.of(sweeps, deadlinePolls)).containsOnly(1);
+    }
+
+    @Test
+    void at_rest_the_outbox_and_the_deadlines_share_one_transaction() throws SQLException {
+        pass(40);
+
+        assertThat(transactions).isEqualTo(10);
+    }
+
+    @Test
+    void the_sweep_polls_itself_if_the_decider_is_blocked() {
+        sweeps = 0;
+        for (int i = 0; i < 5; i++) {
+            now = now.plusSeconds(1);
+            sweep.runOnce(now);
+        }
+
+        assertThat(sweeps).isEqualTo(1);
     }
 
     @Test
@@ -169,6 +196,7 @@ class IdlePollingTest implements States<String, String, String> {
 
     /** Counts the polls within so many seconds. */
     private void pass(int seconds) throws SQLException {
+        transactions = 0;
         sweeps = 0;
         deadlinePolls = 0;
         for (int i = 0; i < 5 * seconds; i++) {
