@@ -43,6 +43,9 @@ public final class Cleaner implements AutoCloseable {
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
     private @Nullable Thread thread;
 
+    /** Whether the last round has cleaned a row or has failed. Only on the cleaner's thread. */
+    private boolean hadWork = true;
+
     public Cleaner(
             DataSource database, List<AgedRows> tables, RetentionSettings settings, Clock clock, MeterRegistry meters) {
         this.database = database;
@@ -66,11 +69,33 @@ public final class Cleaner implements AutoCloseable {
     private void run(BooleanSupplier databaseIsReady) throws InterruptedException {
         do {
             if (databaseIsReady.getAsBoolean()) {
-                for (AgedRows table : tables) {
-                    clean(table);
-                }
+                round();
             }
         } while (!Waits.happens(stopping, settings.interval()));
+    }
+
+    void round() throws InterruptedException {
+        if (hadWork || mayHaveWork()) {
+            hadWork = false;
+            for (AgedRows table : tables) {
+                clean(table);
+            }
+        }
+    }
+
+    /** Tries all tables in one transaction, which is rolled back, instead of one transaction for each. */
+    private boolean mayHaveWork() {
+        try (var borrowed = BorrowedConnection.forTransactions(database)) {
+            for (AgedRows table : tables) {
+                if (table.clean(borrowed.connection(), clock.instant(), 1) > 0) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException | RuntimeException e) {
+            log.debug("Could not check all tables for old rows, so each is cleaned separately: {}", e.getMessage());
+            return true;
+        }
     }
 
     private void clean(AgedRows table) throws InterruptedException {
@@ -91,6 +116,7 @@ public final class Cleaner implements AutoCloseable {
             } while (!Waits.happens(stopping, BREATH));
             problems.ended(table.what(), "Retention cleanup of %s is working again".formatted(table.what()));
         } catch (SQLException | RuntimeException e) {
+            hadWork = true;
             problems.occurred(
                     table.what(),
                     "Retention cleanup of %s failed and will be retried every %s: %s"
@@ -102,6 +128,7 @@ public final class Cleaner implements AutoCloseable {
         try (var borrowed = BorrowedConnection.inAutoCommit(database)) {
             int cleaned = table.clean(borrowed.connection(), clock.instant(), limit);
             counter(table).increment(cleaned);
+            hadWork |= cleaned > 0;
             return cleaned;
         }
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.local.Await;
+import dev.warren.messaging.database.Forwarding;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.inbox.Inbox;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -173,6 +176,27 @@ class RetentionIT {
 
             tables.define("create table papers as select timestamptz '2020-01-01' as at");
             await().until(() -> cleaned("papers") == 1);
+        }
+    }
+
+    @Test
+    void while_no_row_is_old_a_round_takes_one_transaction() throws Exception {
+        var borrowed = new AtomicInteger();
+        var counting = Forwarding.to(tables.database, DataSource.class, call -> {
+            borrowed.addAndGet(call.name().equals("getConnection") ? 1 : 0);
+            return call.proceed();
+        });
+        var settings = new RetentionSettings(MONTH, MONTH, MONTH, MONTH, Duration.ofMinutes(1), 100);
+        try (var cleaner = new Cleaner(counting, runtimeTables(), settings, CLOCK, meters)) {
+            cleaner.round();
+            borrowed.set(0);
+
+            cleaner.round();
+            assertThat(borrowed).hasValue(1);
+
+            handled(3, MONTH.plusDays(1));
+            cleaner.round();
+            assertThat(cleaned("inbox")).isEqualTo(3);
         }
     }
 
