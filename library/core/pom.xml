@@ -102,6 +102,12 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- For @ApiStatus.Internal, which is not needed at run time. -->
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <!-- For listeners that are suspend functions. -->
             <groupId>org.jetbrains.kotlinx</groupId>
             <artifactId>kotlinx-coroutines-core-jvm</artifactId>

@@ -2,12 +2,12 @@ package dev.warren;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.check.Deployment;
-import dev.warren.internal.management.ManagementAddress;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.broker.ManagementAddress;
 import dev.warren.messaging.broker.Tls;
+import dev.warren.messaging.check.Deployment;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.runtime.Dependencies;

@@ -1,9 +1,9 @@
 package dev.warren;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.warren.internal.json.CheckedCodec;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
+import dev.warren.messaging.encoding.CheckedCodec;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;

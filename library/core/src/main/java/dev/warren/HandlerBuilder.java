@@ -2,7 +2,6 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.limit.Limits;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
@@ -10,6 +9,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.HandlerDefinition.Execution;
 import dev.warren.messaging.handlers.Invocation;
+import dev.warren.messaging.limit.Limits;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package dev.warren;
 
-import dev.warren.internal.listener.Listener;
-import dev.warren.internal.listener.ListenerAttributes;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerAttributes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;

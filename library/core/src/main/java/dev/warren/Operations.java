@@ -2,10 +2,6 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.search.MessageKeys;
-import dev.warren.internal.search.Search;
-import dev.warren.internal.search.SearchIndex;
-import dev.warren.internal.search.StoredMessages;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.events.EventMessages;
@@ -14,6 +10,10 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.migrations.BackgroundIndex;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.search.MessageKeys;
+import dev.warren.messaging.search.Search;
+import dev.warren.messaging.search.SearchIndex;
+import dev.warren.messaging.search.StoredMessages;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Programs;
 import java.util.List;

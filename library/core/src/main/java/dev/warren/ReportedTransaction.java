@@ -7,6 +7,7 @@ import static org.postgresql.core.TransactionState.OPEN;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.outbox.CallersTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,21 +1,22 @@
 package dev.warren;
 
-import dev.warren.internal.decider.Envelopes;
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.limit.Guard;
-import dev.warren.internal.saga.SagaInterceptors;
-import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
 import dev.warren.saga.store.SagaEngine;
+import dev.warren.saga.store.SagaInterceptors;
 import dev.warren.saga.store.SagaKey;
+import dev.warren.saga.store.SagaReleaseCheck;
+import dev.warren.saga.store.SagaServices;
 import dev.warren.saga.store.SagaTable;
 import dev.warren.saga.store.SagaTransactions;
 import dev.warren.saga.store.StoredSaga;

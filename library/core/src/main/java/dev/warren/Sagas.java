@@ -3,9 +3,9 @@ package dev.warren;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaDefinition;

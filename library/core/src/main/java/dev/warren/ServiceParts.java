@@ -1,27 +1,35 @@
 package dev.warren;
 
-import dev.warren.internal.check.StartupCheck;
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.limit.Guard;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.check.StartupCheck;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.outbox.CallersTransaction;
+import dev.warren.messaging.outbox.CommitWatcher;
+import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.Lifecycle;
 import dev.warren.messaging.runtime.Lifecycle.Phase;
 import dev.warren.messaging.runtime.RunningService;
+import io.opentelemetry.api.trace.SpanContext;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +80,20 @@ final class ServiceParts {
         definitions = service.handlers(
                 Schema.of(infrastructure.database()), it -> new HandlerTransaction(it, publisher, sagas.operations));
         repeats = new Repeats(
-                service.name, service.repeats, publisher, infrastructure.database(), infrastructure.clock());
+                service.name,
+                service.repeats,
+                publisher::typeOf,
+                this::storeOccurrence,
+                infrastructure.database(),
+                infrastructure.clock());
         lifecycle.add(Phase.APPLICATION, commits::close);
         lifecycle.add(Phase.APPLICATION, sagas.release::close);
+    }
+
+    private void storeOccurrence(
+            Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
+            throws SQLException {
+        publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid()), headers);
     }
 
     RunningService serveHandlers() {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Routes;
+import dev.warren.messaging.topology.BrokerNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

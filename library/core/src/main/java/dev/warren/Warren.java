@@ -15,6 +15,7 @@ import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.PendingWork;
 import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;

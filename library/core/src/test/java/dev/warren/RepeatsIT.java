@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What successive releases leave in the outbox. {@link RepeatPlannerTest} covers the rules. */
+/** What successive releases leave in the outbox. {@code RepeatPlannerTest} covers the rules. */
 @Tag("slow")
 class RepeatsIT {
 

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
-import dev.warren.internal.search.Cause;
-import dev.warren.internal.search.SearchIndex;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.deadletters.DeadLetterGroups.Member;
@@ -13,6 +11,8 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.deadletters.RefusedException;
+import dev.warren.messaging.search.Cause;
+import dev.warren.messaging.search.SearchIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.warren.console;
 
 import dev.warren.Sagas;
 import dev.warren.console.Call.Route;
-import dev.warren.internal.search.Cause;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.search.Cause;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;

@@ -1,7 +1,6 @@
 package dev.warren.console;
 
 import dev.warren.console.Call.Route;
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
 import dev.warren.saga.SagaForecast;
@@ -9,6 +8,7 @@ import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
 import java.sql.SQLException;

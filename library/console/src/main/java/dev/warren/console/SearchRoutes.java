@@ -1,8 +1,8 @@
 package dev.warren.console;
 
 import dev.warren.console.Call.Route;
-import dev.warren.internal.search.Search;
-import dev.warren.internal.search.WaitingMessage;
+import dev.warren.messaging.search.Search;
+import dev.warren.messaging.search.WaitingMessage;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

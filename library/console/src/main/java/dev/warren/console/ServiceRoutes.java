@@ -2,7 +2,7 @@ package dev.warren.console;
 
 import dev.warren.Statistics;
 import dev.warren.console.Call.Route;
-import dev.warren.internal.pause.ServicePauses;
+import dev.warren.messaging.consume.ServicePauses;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

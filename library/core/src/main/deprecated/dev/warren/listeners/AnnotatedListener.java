@@ -4,11 +4,11 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.listener.Completion;
-import dev.warren.internal.listener.Listener;
-import dev.warren.internal.listener.ListenerTransaction;
-import dev.warren.internal.listener.Signature;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.handlers.Completion;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.Signature;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Flow;

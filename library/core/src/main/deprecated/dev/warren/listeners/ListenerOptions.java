@@ -2,8 +2,8 @@ package dev.warren.listeners;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.limit.Limits;
-import dev.warren.internal.listener.ListenerAttributes;
+import dev.warren.messaging.handlers.ListenerAttributes;
+import dev.warren.messaging.limit.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.consume.OpenDeliveries;
-import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,7 +233,7 @@ public final class Messaging implements AutoCloseable {
                 it.clock());
     }
 
-    @API(status = API.Status.INTERNAL)
+    @ApiStatus.Internal
     public Engine engine() {
         return engine;
     }

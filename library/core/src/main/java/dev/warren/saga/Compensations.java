@@ -9,7 +9,7 @@ import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
-import dev.warren.internal.saga.StepFlow.Trait;
+import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.util.Optional;
 

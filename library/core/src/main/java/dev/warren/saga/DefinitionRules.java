@@ -1,6 +1,6 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.StepFlow.Trait;
+import dev.warren.saga.StepFlow.Trait;
 import java.util.HashSet;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.limit.Limits;
+import dev.warren.messaging.limit.Limits;
 import java.time.Duration;
 import org.apiguardian.api.API;
 

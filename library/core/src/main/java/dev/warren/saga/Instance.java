@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.Execution;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
 import java.time.Duration;

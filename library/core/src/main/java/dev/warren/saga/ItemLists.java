@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.StepFlow;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

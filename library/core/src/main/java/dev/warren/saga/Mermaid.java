@@ -1,7 +1,7 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Settings;
+import dev.warren.saga.StepFlow.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.StepFlow;
-import dev.warren.internal.saga.StepFlow.Trait;
-import dev.warren.internal.saga.StepNames;
+import dev.warren.saga.StepFlow.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.warren.saga;
 
-import dev.warren.internal.saga.StepNames;
 import java.util.Objects;
 import java.util.stream.IntStream;
 

@@ -5,7 +5,7 @@ import static dev.warren.saga.StepState.Status.PENDING;
 import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 
-import dev.warren.internal.saga.StepFlow.Trait;
+import dev.warren.saga.StepFlow.Trait;
 import dev.warren.saga.Transition.RejectedException;
 import java.util.List;
 

@@ -2,8 +2,6 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.saga.Execution;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.events.Subjects;

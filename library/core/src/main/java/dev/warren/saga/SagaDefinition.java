@@ -4,11 +4,10 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.internal.saga.StepFlow;
-import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.events.Subjects;
+import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package dev.warren.saga;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.NonRetryableException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Retries;
 import java.time.Duration;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.warren.saga;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Settings;
 import java.time.Duration;

@@ -6,9 +6,8 @@ import static dev.warren.saga.StepState.Status.RUNNING;
 import static dev.warren.saga.StepState.Status.SKIPPED;
 import static dev.warren.saga.StepState.Status.TO_COMPENSATE;
 
-import dev.warren.internal.saga.StepFlow.Trait;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Retries;
+import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.warren.micronaut;
 
-import dev.warren.internal.listener.Listener;
-import dev.warren.internal.listener.ListenerAttributes;
-import dev.warren.internal.listener.ListenerTransaction;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerAttributes;
+import dev.warren.messaging.handlers.ListenerTransaction;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;

@@ -1,9 +1,9 @@
 package dev.warren.micronaut;
 
-import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.handlers.ListenerTransaction;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionDefinition.Isolation;
 import io.micronaut.transaction.TransactionOperations;

@@ -2,12 +2,12 @@ package dev.warren.micronaut;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.recording.TransactionalTable;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.recording.DisabledService;
 import dev.warren.recording.MemoryTable;
 import dev.warren.recording.RecordedEvents;
 import dev.warren.recording.RecordedSagas;
+import dev.warren.recording.TransactionalTable;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;

@@ -1,10 +1,10 @@
 package dev.warren.simulation;
 
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.warren.simulation;
 
 import dev.warren.Event;
 import dev.warren.EventCodec;
-import dev.warren.internal.json.Jackson2Codec;
 import dev.warren.messaging.Effects;
+import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.events.Subjects;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaCall;

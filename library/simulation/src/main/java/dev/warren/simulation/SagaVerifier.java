@@ -4,8 +4,6 @@ import static dev.warren.simulation.Verification.requireAtLeast;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.EventCodec;
-import dev.warren.internal.saga.StepFlow;
-import dev.warren.internal.saga.StepFlow.Trait;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaDefinition;
@@ -13,6 +11,8 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
+import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,10 +11,10 @@ import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.REFUSED;
 import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
 
-import dev.warren.internal.saga.StepFlow;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import dev.warren.saga.StepState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

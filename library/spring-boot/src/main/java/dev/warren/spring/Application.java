@@ -2,13 +2,13 @@ package dev.warren.spring;
 
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.listener.Listener;
-import dev.warren.internal.listener.ListenerTransaction;
-import dev.warren.internal.management.ManagementAddress;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.broker.ManagementAddress;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerTransaction;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashSet;
 import java.util.List;

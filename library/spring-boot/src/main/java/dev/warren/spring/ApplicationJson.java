@@ -2,8 +2,8 @@ package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.WarrenBuilder;
-import dev.warren.internal.json.CheckedCodec;
-import dev.warren.internal.json.Jackson2Codec;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.Jackson2Codec;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 

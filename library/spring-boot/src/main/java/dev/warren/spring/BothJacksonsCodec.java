@@ -1,9 +1,9 @@
 package dev.warren.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.internal.json.CheckedCodec;
-import dev.warren.internal.json.EventClass;
-import dev.warren.internal.json.Jackson2Codec;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClass;
+import dev.warren.messaging.encoding.Jackson2Codec;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;

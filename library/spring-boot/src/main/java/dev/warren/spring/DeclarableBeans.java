@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.log.ProblemLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

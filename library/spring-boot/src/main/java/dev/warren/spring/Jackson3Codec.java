@@ -1,7 +1,7 @@
 package dev.warren.spring;
 
-import dev.warren.internal.json.CheckedCodec;
-import dev.warren.internal.json.EventClass;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClass;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.warren.spring;
 
-import dev.warren.internal.listener.AdvisedCalls;
+import dev.warren.messaging.handlers.AdvisedCalls;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

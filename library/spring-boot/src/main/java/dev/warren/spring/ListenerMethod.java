@@ -1,10 +1,10 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.internal.listener.Listener;
-import dev.warren.internal.listener.ListenerAttributes;
-import dev.warren.internal.listener.ListenerTransaction;
-import dev.warren.internal.listener.Signature;
+import dev.warren.messaging.handlers.Listener;
+import dev.warren.messaging.handlers.ListenerAttributes;
+import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.Signature;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;

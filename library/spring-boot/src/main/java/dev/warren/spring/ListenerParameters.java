@@ -1,10 +1,10 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
-import dev.warren.internal.listener.Completion;
-import dev.warren.internal.listener.Signature;
-import dev.warren.internal.listener.Signature.Parameter;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.handlers.Completion;
+import dev.warren.messaging.handlers.Signature;
+import dev.warren.messaging.handlers.Signature.Parameter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.HashMap;

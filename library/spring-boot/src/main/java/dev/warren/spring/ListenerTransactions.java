@@ -1,8 +1,8 @@
 package dev.warren.spring;
 
-import dev.warren.internal.listener.ListenerTransaction;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.handlers.ListenerTransaction;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Collection;

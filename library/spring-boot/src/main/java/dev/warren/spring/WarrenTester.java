@@ -2,9 +2,9 @@ package dev.warren.spring;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.listener.Listener;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.handlers.Listener;
 import dev.warren.recording.TestDelivery;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;

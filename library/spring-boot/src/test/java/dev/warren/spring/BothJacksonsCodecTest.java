@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.internal.json.CheckedCodec;
-import dev.warren.internal.json.EventClassCheck;
-import dev.warren.internal.json.Jackson2Codec;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClassCheck;
+import dev.warren.messaging.encoding.Jackson2Codec;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZonedDateTime;

@@ -58,7 +58,7 @@ class ArchitectureTest {
             PACKAGES.stream().map("dev.warren.%s.."::formatted).toArray(String[]::new);
 
     private static final String[] LIBRARY = {
-        "dev.warren", "dev.warren.internal..", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.recording.."
+        "dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.recording.."
     };
 
     /** Of the engine only {@link EventContract} knows what it has to tell it. */
@@ -74,12 +74,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule messaging_knows_no_business_event_and_no_other_module = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal..")
-            .and()
-            .resideOutsideOfPackage("dev.warren.internal.recording")
+            .resideInAPackage("dev.warren.messaging..")
             .should()
-            .dependOnClassesThat(resideInAPackage("dev.warren..")
-                    .and(not(resideInAnyPackage("dev.warren.messaging..", "dev.warren.internal.."))));
+            .dependOnClassesThat(resideInAPackage("dev.warren..").and(not(resideInAPackage("dev.warren.messaging.."))));
 
     /** Migrations need sessions of their own, and restore those themselves. */
     @ArchTest
@@ -87,7 +84,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackages("dev.warren.internal.jdbc", "dev.warren.messaging.migrations")
+            .resideOutsideOfPackages("dev.warren.messaging.database", "dev.warren.messaging.migrations")
             .should()
             .accessTargetWhere(target(owner(assignableTo(DataSource.class))).and(target(name("getConnection"))))
             .orShould()
@@ -99,7 +96,7 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(LIBRARY)
             .and()
-            .resideOutsideOfPackage("dev.warren.internal.consume")
+            .resideOutsideOfPackage("dev.warren.messaging.consume")
             .and()
             .haveNameNotMatching(
                     ".*\\.(broker\\.Delivery|requests\\.Answering|deadletters\\.Drain|journal\\.Cursor)(\\$.*)?")
@@ -112,7 +109,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_path_of_events_knows_neither_handlers_nor_deciders = noClasses()
             .that()
-            .resideInAPackage("dev.warren.internal.consume")
+            .resideInAPackage("dev.warren.messaging.consume")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.warren.messaging.handlers", "dev.warren.messaging.batch");
@@ -121,12 +118,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_runtime_knows_no_framework = noClasses()
             .that()
-            .resideInAnyPackage(
-                    "dev.warren",
-                    "dev.warren.internal..",
-                    "dev.warren.messaging..",
-                    "dev.warren.saga..",
-                    "dev.warren.simulation..")
+            .resideInAnyPackage("dev.warren", "dev.warren.messaging..", "dev.warren.saga..", "dev.warren.simulation..")
             .and()
             .resideOutsideOfPackages("dev.warren.messaging.beans..", "dev.warren.messaging.settings..")
             .should()
@@ -140,6 +132,16 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("dev.warren..")
                     .and(not(resideInAnyPackage("dev.warren.edge..", "dev.warren.messaging.."))));
+
+    @ArchTest
+    static final ArchRule the_edge_and_the_services_use_no_type_without_a_promise = noClasses()
+            .that()
+            .resideInAnyPackage(SERVICES)
+            .or()
+            .resideInAnyPackage("dev.warren.edge..", "dev.warren.events..")
+            .should()
+            .dependOnClassesThat()
+            .areAnnotatedWith("org.jetbrains.annotations.ApiStatus$Internal");
 
     @ArchTest
     static final ArchRule services_know_the_contract_the_edge_and_messaging_only = noClasses()
@@ -165,8 +167,8 @@ class ArchitectureTest {
     static void every_public_type_of_a_library_is_marked_stable_or_internal(JavaClasses unused) throws IOException {
         assertThat(librarySources("(?m)^public "))
                 .isNotEmpty()
-                .as("public types need @API(status = STABLE) or @API(status = INTERNAL)")
-                .isSubsetOf(librarySources("(?m)^@API\\(status = (STABLE|INTERNAL)\\b"));
+                .as("public types need @API(status = STABLE) or @ApiStatus.Internal")
+                .isSubsetOf(librarySources("(?m)^(@API\\(status = (STABLE|INTERNAL)|@ApiStatus\\.Internal)\\b"));
     }
 
     /** Ending the process is the documented purpose of {@code messaging.migrations.only} and of {@code warren.fail-point}. */
@@ -174,7 +176,7 @@ class ArchitectureTest {
     static void a_library_ends_the_process_only_where_a_setting_asks_for_it(JavaClasses unused) throws IOException {
         assertThat(librarySources("(System\\.|getRuntime\\(\\)\\s*\\.|::)(exit|halt)\\b"))
                 .map(file -> file.getFileName().toString())
-                .containsExactlyInAnyOrder("Messaging.java", "FailPoint.java");
+                .containsExactlyInAnyOrder("Engine.java", "FailPoint.java");
     }
 
     /** The system tests share their packages with the tools, so they could close a cycle that main code alone does not have. */
@@ -263,7 +265,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nothing_sleeps_where_a_message_is_handled = noClasses()
             .that()
-            .resideInAnyPackage("dev.warren.internal..", "dev.warren.messaging..", "dev.warren.edge..")
+            .resideInAnyPackage("dev.warren.messaging..", "dev.warren.edge..")
             .or()
             .resideInAnyPackage(SERVICES)
             .and()

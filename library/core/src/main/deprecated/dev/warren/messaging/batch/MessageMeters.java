@@ -21,10 +21,10 @@ public final class MessageMeters {
     public final Counter parked;
     public final Counter replaysLeftAlone;
     public final Counter collisions;
-    private final dev.warren.internal.consume.MessageMeters meters;
+    private final dev.warren.messaging.consume.MessageMeters meters;
 
     public MessageMeters(MeterRegistry registry, Participant participant) {
-        meters = new dev.warren.internal.consume.MessageMeters(registry, participant);
+        meters = new dev.warren.messaging.consume.MessageMeters(registry, participant);
         batchSize = meters.batchSize;
         handled = meters.handled;
         duplicates = meters.duplicates;

@@ -1,9 +1,9 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.consume.Route;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.events.Heard;
 import io.opentelemetry.api.trace.Span;
 

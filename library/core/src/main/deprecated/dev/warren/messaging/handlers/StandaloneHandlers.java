@@ -1,13 +1,13 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Background;
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.consume.ServiceContext;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.batch.Routed;
+import dev.warren.messaging.consume.Background;
+import dev.warren.messaging.consume.Deliveries;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.consume.ServiceContext;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.inbox.Suspects;

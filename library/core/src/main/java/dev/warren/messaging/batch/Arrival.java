@@ -1,7 +1,7 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.events.Replays;
 import io.opentelemetry.api.trace.Span;

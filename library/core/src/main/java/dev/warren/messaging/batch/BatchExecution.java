@@ -1,12 +1,11 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.decider.BatchTooLargeException;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.retry.FailurePolicy;
 import dev.warren.messaging.retry.FailurePolicy.Action;

@@ -2,16 +2,16 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.Background;
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.consume.Background;
+import dev.warren.messaging.consume.Deliveries;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;

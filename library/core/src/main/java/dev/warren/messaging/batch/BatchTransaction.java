@@ -1,14 +1,14 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Suspects;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;

@@ -2,16 +2,16 @@ package dev.warren.messaging.batch;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.ServiceContext;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.States;
+import dev.warren.messaging.consume.ServiceContext;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.outbox.Outbox;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Publishing;
 import dev.warren.messaging.time.Machine;
 import java.sql.SQLException;

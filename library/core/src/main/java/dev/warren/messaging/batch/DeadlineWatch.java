@@ -1,13 +1,13 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.internal.log.ProblemLog;
-import dev.warren.internal.publish.OutboxSweep;
-import dev.warren.internal.publish.PollSchedule;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.health.Unfinished.Kind;
+import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Outgoing;
+import dev.warren.messaging.outbox.PollSchedule;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

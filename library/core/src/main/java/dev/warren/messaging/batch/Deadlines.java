@@ -1,8 +1,8 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.publish.Every;
 import dev.warren.messaging.States;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.outbox.Every;
 import dev.warren.messaging.tracing.Tracing;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,13 +1,13 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.MessageMeters;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.consume.MessageMeters;
+import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.time.Machine;
 import java.time.Duration;
 import java.time.Instant;

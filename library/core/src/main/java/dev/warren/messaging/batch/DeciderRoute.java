@@ -1,12 +1,11 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.consume.SagaEvent;
-import dev.warren.internal.decider.InterceptedInputs;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.consume.SagaEvent;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.Connection;

@@ -1,9 +1,5 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.decider.Envelopes;
-import dev.warren.internal.decider.PostponedException;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision.Contradiction;
@@ -14,6 +10,8 @@ import dev.warren.messaging.Occurrence.Direction;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.effects.EffectRunner.Asked;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;

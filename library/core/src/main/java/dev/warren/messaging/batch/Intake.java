@@ -1,12 +1,12 @@
 package dev.warren.messaging.batch;
 
 import com.rabbitmq.client.Channel;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.events.Traces;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
 import io.opentelemetry.context.Context;

@@ -1,7 +1,6 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.consume.MessageMeters;
-import dev.warren.internal.decider.PostponedException;
+import dev.warren.messaging.consume.MessageMeters;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;

@@ -1,10 +1,10 @@
 package dev.warren.messaging.batch;
 
-import dev.warren.internal.log.ProblemLog;
-import dev.warren.internal.schema.NameClashException;
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.NameClashException;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.migrations.Migrations;
 import dev.warren.messaging.migrations.MigrationsDelayed;
 import dev.warren.messaging.migrations.UnsupportedDatabaseException;

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.management.ManagementApi;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Participant.Binding;
 import dev.warren.messaging.broker.Listener.Upkeep;

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.warren.internal.log.ProblemLog;
+import dev.warren.messaging.log.ProblemLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.warren.messaging.broker;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.ConnectionWatchdog;
+import dev.warren.messaging.database.ConnectionWatchdog;
 import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

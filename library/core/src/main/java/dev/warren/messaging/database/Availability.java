@@ -2,9 +2,6 @@ package dev.warren.messaging.database;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.ConnectionWatchdog;
-import dev.warren.internal.jdbc.Eviction;
-import dev.warren.internal.jdbc.LoginRole;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

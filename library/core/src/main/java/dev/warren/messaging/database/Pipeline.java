@@ -3,9 +3,6 @@ package dev.warren.messaging.database;
 import static java.util.stream.Collectors.joining;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.Driver;
-import dev.warren.internal.jdbc.TableMarkers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -2,8 +2,6 @@ package dev.warren.messaging.database;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.TableMarkers;
 import java.io.ByteArrayInputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

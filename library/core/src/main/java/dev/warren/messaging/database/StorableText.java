@@ -1,7 +1,6 @@
 package dev.warren.messaging.database;
 
 import static java.util.stream.Collectors.joining;
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.postgresql.PGConnection;
 
 /** Adapts text that must be stored, such as the reason for a failure, to the database's encoding. Thread-safe. */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class StorableText {
     /** SQL_ASCII stores the driver's UTF-8 unconverted. */
     private static final Set<String> UNLIMITED = Set.of("UTF8", "SQL_ASCII");

@@ -3,7 +3,6 @@ package dev.warren.messaging.database;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.postgresql.core.TransactionState.IDLE;
 
-import dev.warren.internal.jdbc.Driver;
 import dev.warren.messaging.database.Forwarding.Call;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,9 +1,9 @@
 package dev.warren.messaging.deadletters;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.Guests;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;

@@ -1,14 +1,14 @@
 package dev.warren.messaging.deadletters;
 
-import dev.warren.internal.log.ProblemLog;
-import dev.warren.internal.outage.ConsumerGate;
 import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.broker.ConsumerGate;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.retry.FailurePolicy;
 import dev.warren.messaging.retry.FailurePolicy.Action;
 import dev.warren.messaging.retry.FailurePolicy.Work;

@@ -2,8 +2,8 @@ package dev.warren.messaging.deadletters;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.warren.messaging.effects;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.limit.ProbingBreaker;
+import dev.warren.messaging.limit.ProbingBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.event.CircuitBreakerOnStateTransitionEvent;

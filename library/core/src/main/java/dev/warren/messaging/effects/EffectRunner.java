@@ -2,7 +2,6 @@ package dev.warren.messaging.effects;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.decider.QueuedEffects;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.MessagingConfiguration;

@@ -3,7 +3,6 @@ package dev.warren.messaging.encoding;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.media.ContentTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;

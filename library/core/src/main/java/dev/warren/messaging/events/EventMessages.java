@@ -3,7 +3,6 @@ package dev.warren.messaging.events;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.media.ContentTypes;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
@@ -13,6 +12,7 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import io.cloudevents.CloudEvent;

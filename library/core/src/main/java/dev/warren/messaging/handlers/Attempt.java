@@ -1,12 +1,12 @@
 package dev.warren.messaging.handlers;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.consume.CommitAndFailException;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.jdbc.Eviction;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.consume.CommitAndFailException;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Eviction;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;

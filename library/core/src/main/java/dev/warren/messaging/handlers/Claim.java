@@ -1,9 +1,9 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.jdbc.TableMarkers;
-import dev.warren.internal.schema.InboxInsert;
+import dev.warren.messaging.database.BorrowedConnection;
+import dev.warren.messaging.database.InboxInsert;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TableMarkers;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Inbox;
 import java.sql.Connection;

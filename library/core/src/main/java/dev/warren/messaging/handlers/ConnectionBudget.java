@@ -1,9 +1,9 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Outages;
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.jdbc.PoolSize;
-import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.consume.Outages;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.database.PoolSize;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.util.ArrayList;
 import java.util.List;

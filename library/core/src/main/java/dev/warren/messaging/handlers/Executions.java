@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Outages;
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.consume.Outcome;
+import dev.warren.messaging.consume.Outages;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.inbox.Suspects;
 import dev.warren.messaging.retry.FailurePolicy;
 import dev.warren.messaging.retry.FailurePolicy.Action;

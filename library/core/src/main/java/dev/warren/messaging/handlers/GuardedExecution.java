@@ -1,9 +1,9 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.consume.Outcome;
-import dev.warren.internal.limit.Guard;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.limit.Guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;

@@ -2,11 +2,11 @@ package dev.warren.messaging.handlers;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.limit.Limits;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.limit.Limits;
 import java.time.Duration;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Route;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.Connection;
 import java.util.List;

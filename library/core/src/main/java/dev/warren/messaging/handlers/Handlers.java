@@ -2,11 +2,6 @@ package dev.warren.messaging.handlers;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.health.Unfinished;
-import dev.warren.internal.limit.Guard;
-import dev.warren.internal.pause.ServicePauses;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
@@ -15,11 +10,16 @@ import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.consume.Deliveries;
+import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.database.ChainedTransactions;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.ordering.HeldEventSweep;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;

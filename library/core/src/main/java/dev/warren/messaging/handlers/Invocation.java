@@ -2,8 +2,8 @@ package dev.warren.messaging.handlers;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.events.Message;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.StackTraces;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.consume.StackTraces;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.events.Traces;
 import java.sql.Connection;

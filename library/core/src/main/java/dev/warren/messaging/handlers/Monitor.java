@@ -1,7 +1,7 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.StackTraces;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.consume.StackTraces;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,9 +1,9 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Outages;
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.consume.Outages;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;

@@ -1,7 +1,7 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.MessageMeters;
-import dev.warren.internal.consume.Outcome;
+import dev.warren.messaging.consume.MessageMeters;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.events.Message;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Suspects;
 import io.opentelemetry.api.trace.Span;

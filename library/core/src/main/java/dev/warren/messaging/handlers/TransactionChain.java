@@ -1,6 +1,6 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.ChainedTransactions;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;

@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.internal.consume.Outages.AbandonedException;
-import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.supervision.Supervisor;
 import java.time.Duration;
 import java.util.List;

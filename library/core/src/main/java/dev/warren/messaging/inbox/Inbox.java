@@ -2,7 +2,7 @@ package dev.warren.messaging.inbox;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.schema.InboxInsert;
+import dev.warren.messaging.database.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,9 +3,9 @@ package dev.warren.messaging.inbox;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Guests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -4,13 +4,13 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.journal.Start.After;
 import dev.warren.messaging.journal.Start.First;
 import dev.warren.messaging.journal.Start.Since;
+import dev.warren.messaging.log.ProblemLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

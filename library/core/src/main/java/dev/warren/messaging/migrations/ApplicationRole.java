@@ -1,6 +1,6 @@
 package dev.warren.messaging.migrations;
 
-import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,13 +2,13 @@ package dev.warren.messaging.migrations;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.log.ProblemLog;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.log.ProblemLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -3,11 +3,11 @@ package dev.warren.messaging.migrations;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.schema.NameClashException;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.NameClashException;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.warren.messaging.migrations;
 
-import dev.warren.internal.schema.NameClashException;
-import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.NameClashException;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,12 +3,12 @@ package dev.warren.messaging.ordering;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.messaging.time.Machine;

@@ -3,10 +3,10 @@ package dev.warren.messaging.ordering;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.owner.Guests;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Guests;
 import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;

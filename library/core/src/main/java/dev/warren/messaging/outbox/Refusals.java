@@ -1,8 +1,8 @@
 package dev.warren.messaging.outbox;
 
 import com.rabbitmq.client.AMQP;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.log.ProblemLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

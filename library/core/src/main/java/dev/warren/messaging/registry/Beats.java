@@ -2,11 +2,11 @@ package dev.warren.messaging.registry;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
 import dev.warren.messaging.registry.RegistryEvent.Left;
 import dev.warren.messaging.supervision.Supervisor;

@@ -4,7 +4,6 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.Channel;
-import dev.warren.internal.topology.ExclusiveQueue;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
@@ -17,6 +16,7 @@ import dev.warren.messaging.events.UnreadableMessageException;
 import dev.warren.messaging.registry.RegistryEvent.Heartbeat;
 import dev.warren.messaging.registry.RegistryEvent.Left;
 import dev.warren.messaging.topology.Definitions;
+import dev.warren.messaging.topology.ExclusiveQueue;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.warren.messaging.requests;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.warren.internal.media.ContentTypes;
+import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.warren.messaging.retention;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

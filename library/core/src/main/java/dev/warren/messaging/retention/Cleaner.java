@@ -2,10 +2,10 @@ package dev.warren.messaging.retention;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
-import dev.warren.internal.log.ProblemLog;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.log.ProblemLog;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;

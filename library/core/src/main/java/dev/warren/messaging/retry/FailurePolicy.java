@@ -1,7 +1,5 @@
 package dev.warren.messaging.retry;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.MessageTooLargeException;
@@ -12,13 +10,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides whether a failure is an outage, a failed attempt or a dead letter. An instance counts the calls within one
  * attempt at one message or batch, and belongs to the thread that makes them.
  */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class FailurePolicy {
 
     private static final int UNLIMITED = Integer.MAX_VALUE;

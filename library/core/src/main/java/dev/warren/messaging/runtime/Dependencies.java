@@ -1,10 +1,8 @@
 package dev.warren.messaging.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.internal.schema.Schema;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.retention.AgedRows;
 import dev.warren.messaging.time.DatabaseClock;
@@ -12,10 +10,10 @@ import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import javax.sql.DataSource;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What the application provides to an {@link Engine}. */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public record Dependencies(
         ConnectionFactory broker,
         List<Address> nodes,

@@ -1,10 +1,5 @@
 package dev.warren.messaging.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import dev.warren.internal.health.HealthSettings;
-import dev.warren.internal.health.ProgressMonitor;
-import dev.warren.internal.schema.Schema;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
@@ -16,9 +11,12 @@ import dev.warren.messaging.Settings;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.deadletters.DeadLetterSettings;
 import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.HealthSettings;
+import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.requests.RequestSettings;
 import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retention.RetentionSettings;
@@ -27,13 +25,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Holds the settings and dependencies of one service, and starts its {@link RunningService} once. */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class Engine {
     private static final Logger log = LoggerFactory.getLogger(Engine.class);
 

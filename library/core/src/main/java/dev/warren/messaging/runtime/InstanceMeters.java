@@ -1,12 +1,10 @@
 package dev.warren.messaging.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * given name and tags, so each instance has its own value of the tag {@code service}. An additional tag would not do,
  * because Prometheus requires the same tag keys for one name. Thread-safe.
  */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class InstanceMeters {
     private static final Logger log = LoggerFactory.getLogger(InstanceMeters.class);
     private static final List<InstanceMeters> open = new ArrayList<>();

@@ -1,18 +1,16 @@
 package dev.warren.messaging.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the parts of a service and stops them in reverse order. Some parts start in the background or on first use, so
  * each names its {@link Phase}, which takes precedence over the time of its start. Thread-safe.
  */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class Lifecycle {
 
     /** A part may use those of earlier phases until it has stopped. */

@@ -1,28 +1,25 @@
 package dev.warren.messaging.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import dev.warren.internal.consume.Deliveries;
-import dev.warren.internal.consume.OpenDeliveries;
-import dev.warren.internal.consume.RetryQueueWatch;
-import dev.warren.internal.consume.Route;
-import dev.warren.internal.health.ProgressMonitor;
-import dev.warren.internal.health.StoredWork;
-import dev.warren.internal.health.Unfinished.Kind;
-import dev.warren.internal.runtime.BrokerConnector;
-import dev.warren.internal.runtime.Resources;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.QueueConsumer;
+import dev.warren.messaging.batch.Resources;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
+import dev.warren.messaging.consume.Deliveries;
+import dev.warren.messaging.consume.OpenDeliveries;
+import dev.warren.messaging.consume.RetryQueueWatch;
+import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.ProgressMonitor;
+import dev.warren.messaging.health.StoredWork;
+import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
@@ -48,11 +45,11 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of one service, which it assembles and passes to the {@link Lifecycle}. */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class RunningService {
 
     /** The parts that need the runtime's path of deliveries. */

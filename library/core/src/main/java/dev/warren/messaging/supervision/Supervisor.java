@@ -1,14 +1,12 @@
 package dev.warren.messaging.supervision;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Logs a background job that ends with any {@link Throwable}, and starts it again on the same thread. Apart from the
  * logging, that allocates nothing, so it also works while the heap is full. Thread-safe.
  */
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class Supervisor {
 
     /** All services share one, because they share the heap, and a failed liveness probe restarts them all. */

@@ -2,8 +2,8 @@ package dev.warren.messaging.time;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.jdbc.BorrowedConnection;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Clock;

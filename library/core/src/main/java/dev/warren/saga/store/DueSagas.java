@@ -1,8 +1,8 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.limit.Guard;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.limit.Guard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,8 +1,7 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.json.EventClass;
-import dev.warren.internal.saga.KnownDefinitions;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.encoding.EventClass;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;

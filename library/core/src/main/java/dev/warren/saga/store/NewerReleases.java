@@ -1,8 +1,6 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.decider.PostponedException;
-import dev.warren.internal.saga.KnownDefinitions;
-import dev.warren.internal.saga.SagaServices;
+import dev.warren.messaging.batch.PostponedException;
 import dev.warren.saga.SagaStatus;
 import org.jspecify.annotations.Nullable;
 

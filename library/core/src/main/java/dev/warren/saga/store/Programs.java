@@ -2,7 +2,6 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.saga.KnownDefinitions;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import java.util.Collections;

@@ -1,7 +1,5 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.saga.InstanceStamp;
-import dev.warren.internal.saga.RowDetails;
 import dev.warren.messaging.Decision;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaState;

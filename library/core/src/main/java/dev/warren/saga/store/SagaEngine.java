@@ -2,17 +2,14 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.consume.SagaEvent;
-import dev.warren.internal.decider.InterceptedInputs;
-import dev.warren.internal.decider.QueuedEffects;
-import dev.warren.internal.saga.CommandIds;
-import dev.warren.internal.saga.RowDetails;
-import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Effects;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.batch.InterceptedInputs;
+import dev.warren.messaging.consume.SagaEvent;
+import dev.warren.messaging.effects.QueuedEffects;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;

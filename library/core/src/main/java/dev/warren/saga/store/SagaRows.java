@@ -1,7 +1,5 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.saga.InstanceStamp;
-import dev.warren.internal.saga.RowDetails;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;

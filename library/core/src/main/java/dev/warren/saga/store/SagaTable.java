@@ -2,8 +2,8 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.messaging.States;
+import dev.warren.messaging.batch.BatchTooLargeException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.StorableText;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -2,11 +2,11 @@ package dev.warren.saga.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.io.IOException;
 import java.time.Instant;

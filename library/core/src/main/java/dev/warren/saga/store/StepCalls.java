@@ -1,10 +1,7 @@
 package dev.warren.saga.store;
 
-import dev.warren.internal.limit.Guard;
-import dev.warren.internal.saga.Calls;
-import dev.warren.internal.saga.InstanceStamp;
-import dev.warren.internal.saga.SagaServices;
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.limit.Guard;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;

@@ -2,9 +2,6 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.saga.Calls;
-import dev.warren.internal.saga.CommandIds;
-import dev.warren.internal.saga.StepNames;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
@@ -18,6 +15,7 @@ import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

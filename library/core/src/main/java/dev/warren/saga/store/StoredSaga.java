@@ -2,8 +2,7 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
-import dev.warren.internal.decider.Envelopes;
-import dev.warren.internal.saga.RowDetails;
+import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.events.Message;
 import dev.warren.saga.SagaInstance;
 import dev.warren.saga.SagaStatus;

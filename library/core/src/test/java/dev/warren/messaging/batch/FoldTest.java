@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Envelope;
-import dev.warren.internal.consume.IncomingEvent;
-import dev.warren.internal.consume.Outcome;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
@@ -14,6 +12,8 @@ import dev.warren.messaging.States.Change;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.broker.MessageTooLargeException;
+import dev.warren.messaging.consume.IncomingEvent;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.effects.EffectRunner.Asked;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;

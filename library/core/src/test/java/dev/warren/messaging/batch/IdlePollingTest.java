@@ -3,7 +3,6 @@ package dev.warren.messaging.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.publish.OutboxSweep;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.States;
@@ -11,6 +10,7 @@ import dev.warren.messaging.States.Change;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.Outbox.Backlog;
+import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.outbox.Publishing;
 import java.lang.reflect.Proxy;

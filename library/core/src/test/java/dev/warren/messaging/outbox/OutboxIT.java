@@ -3,7 +3,6 @@ package dev.warren.messaging.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.publish.SweptOutbox;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.events.Message;
 import java.time.Duration;

@@ -1,5 +1,0 @@
-/** Parts from which a running service is assembled. Not API. */
-@NullMarked
-package dev.warren.internal.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.MessagingConfiguration;
+import dev.warren.messaging.broker.ConsumerGate;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Listener;
+import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.replay.CatchUp;
+import dev.warren.messaging.retry.UnknownTypes;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The one path of a service's consumed events. Each delivery enters here, goes to its {@link Route}, and is acknowledged,
+ * retried, postponed or parked according to the {@link Outcome}. Thread-safe, but add all routes before the first delivery.
+ */
+@ApiStatus.Internal
+public final class Deliveries {
+
+    /** Applications select the logs of failed messages by this name, which the manual documents. */
+    static final String LOGGER_NAME = "dev.warren.internal.consume.Deliveries";
+
+    private final ServiceContext context;
+    private final Background background;
+    private final MessageMeters meters;
+    private final Acknowledgements acknowledgements;
+    private final Outages outages;
+    private final MessageCopies copies;
+    private final Router router;
+    private Listener.Gate gate = Listener.Gate.OPEN;
+
+    public Deliveries(
+            ServiceContext context,
+            EventMessages<?> messages,
+            UnknownTypes unknownTypes,
+            MessagingConfiguration configuration,
+            MeterRegistry registry,
+            Background background) {
+        this.context = context;
+        this.background = background;
+        meters = new MessageMeters(registry, context.service());
+        acknowledgements = new Acknowledgements(background, configuration.prefetch());
+        outages = new Outages(context);
+        copies = new MessageCopies(
+                context, outages, background, configuration.outbox().claimAge());
+        router = new Router(
+                context,
+                messages,
+                unknownTypes,
+                new Settlement(context, background, acknowledgements, copies, meters),
+                new Redeliveries(context, outages, background, acknowledgements));
+    }
+
+    /** Creates the {@link #gate} of the consumers. Call it before any of them starts. */
+    public ConsumerGate suspendDuringOutages(BooleanSupplier isOutageKnown, ConsumerGate.Probe probe) {
+        var created = new ConsumerGate(isOutageKnown, probe, acknowledgements::unfinished);
+        gate = created;
+        return created;
+    }
+
+    public Listener.Gate gate() {
+        return gate;
+    }
+
+    public void add(String type, Route route) {
+        router.add(type, route);
+    }
+
+    /** Adds the decider of a service that has no handlers. */
+    public void addForAllTypes(Route route) {
+        router.addForAllTypes(route);
+    }
+
+    /** Takes a delivery from one of the service's queues. Never blocks. */
+    public void receive(String queue, Delivery delivery) {
+        acknowledgements.expect(delivery, false);
+        router.route(queue, delivery);
+    }
+
+    /** Takes the journal's entries while the service catches up. */
+    public CatchUp.Handler journal() {
+        return new CatchUp.Handler() {
+            @Override
+            public void receive(Delivery delivery) {
+                acknowledgements.expect(delivery, true);
+                router.route(context.service().queue(), delivery);
+            }
+
+            @Override
+            public void skip(Delivery delivery, Runnable acknowledged) {
+                acknowledgements.expect(delivery, true);
+                acknowledgements.finish(delivery, acknowledged);
+            }
+        };
+    }
+
+    public RetryQueueWatch retryQueueWatch(Link link) {
+        return new RetryQueueWatch(context, copies, link);
+    }
+
+    public Forecast.Trial dryRun() {
+        return new DryRun(context.transactions(), router);
+    }
+
+    public Outages outages() {
+        return outages;
+    }
+
+    public MessageMeters meters() {
+        return meters;
+    }
+
+    /** Sends the waiting acknowledgements on the calling thread. */
+    public void acknowledge() {
+        acknowledgements.send();
+    }
+
+    /** Stores and acknowledges what the routes have settled. The broker requeues the rest. Blocks for up to three seconds. */
+    public void close() throws InterruptedException {
+        outages.stop();
+        background.close(this::acknowledge);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.messaging.retry.FailedMessages.Failure;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Executes dead letters in transactions that are rolled back, each on the threads of its route. */
+record DryRun(Transactions transactions, Router router) implements Forecast.Trial {
+
+    /** The one way to a rollback that every transaction manager knows. */
+    private static final class RollbackException extends RuntimeException {}
+
+    @Override
+    public boolean skips(DeadLetter letter) {
+        try {
+            return !router.decode(letter).route().isTransactional();
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError reportedByTheDryRun) {
+            return false;
+        }
+    }
+
+    @Override
+    public Future<List<String>> of(List<DeadLetter> letters) {
+        var unreadable = new ArrayList<String>();
+        var groups = new LinkedHashMap<Executor, Queue<IncomingEvent>>();
+        for (DeadLetter letter : letters) {
+            try {
+                IncomingEvent event = router.decode(letter);
+                groups.computeIfAbsent(event.route().dryRunThreads(), it -> new ArrayDeque<>())
+                        .add(event);
+            } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+                unreadable.add(Outcome.Failed.thrown(e, Retries.DEFAULT).reason());
+            }
+        }
+        var all = CompletableFuture.<List<String>>completedFuture(unreadable);
+        for (var group : groups.entrySet()) {
+            // One group after the other: their open transactions could wait for each other.
+            all = all.thenApplyAsync(reasons -> addFailures(group.getValue(), reasons), group.getKey());
+        }
+        return all;
+    }
+
+    /** An event sees what those before it have stored, back to the last that ended a transaction. */
+    private List<String> addFailures(Queue<IncomingEvent> events, List<String> reasons) {
+        int leftAtLostConnection = -1;
+        while (!events.isEmpty()) {
+            Throwable failure = runUntilFailure(events, reasons);
+            if (failure == null) {
+                break;
+            }
+            requireDatabase(failure);
+            if (Failures.isLostConnection(failure) && leftAtLostConnection != events.size()) {
+                // One lost connection says nothing about the event.
+                leftAtLostConnection = events.size();
+            } else {
+                events.remove();
+                reasons.add(Failure.reasonOf(failure));
+            }
+        }
+        return reasons;
+    }
+
+    private @Nullable Throwable runUntilFailure(Queue<IncomingEvent> events, List<String> reasons) {
+        var failure = new AtomicReference<@Nullable Throwable>();
+        try {
+            Availability.run(transactions, transaction -> {
+                try {
+                    for (; !events.isEmpty(); events.remove()) {
+                        events.element()
+                                .route()
+                                .dryRun(events.element(), transaction)
+                                .ifPresent(reasons::add);
+                    }
+                } catch (Throwable e) {
+                    failure.set(e);
+                }
+                throw new RollbackException();
+            });
+        } catch (SQLException | RuntimeException e) {
+            if (failure.get() == null && !events.isEmpty()) {
+                return e;
+            }
+        }
+        return failure.get();
+    }
+
+    private void requireDatabase(Throwable failure) {
+        try {
+            if (Failures.of(failure) == Failures.OUTAGE) {
+                Availability.require(transactions);
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("The database is unavailable", e);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.inbox.Recipient;
+import java.sql.Connection;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A handler, a saga or the decider, as the receiver of events. It only executes them and reports an {@link Outcome}. */
+@ApiStatus.Internal
+public interface Route {
+
+    /** Creates the route of a saga, whose events the service's decider executes. */
+    interface Sagas {
+        Route of(Recipient saga, String queue);
+    }
+
+    Recipient recipient();
+
+    /** The queue from which it consumes, and to which its retries return. */
+    String queue();
+
+    /** Takes an event, and later calls {@link IncomingEvent#settle} once, unless the channel closes. Never blocks. */
+    void execute(IncomingEvent event);
+
+    /** Whether an acknowledgement may wait for those of later events. */
+    default boolean acknowledgesLazily() {
+        return false;
+    }
+
+    /** Whether a rollback undoes all that it does. */
+    default boolean isTransactional() {
+        return true;
+    }
+
+    /** Runs dry runs on the threads that execute its events. Routes that share those threads return the same object. */
+    Executor dryRunThreads();
+
+    /**
+     * Executes an event in a transaction that will be rolled back.
+     *
+     * @return the reason for a failure after which the transaction is still usable
+     * @throws Throwable any other failure
+     */
+    Optional<String> dryRun(IncomingEvent event, Connection transaction) throws Throwable;
+}

@@ -1,0 +1,210 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Heard;
+import dev.warren.messaging.events.PlainMessages;
+import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.retry.UnknownTypes;
+import dev.warren.messaging.tracing.Tracing;
+import io.opentelemetry.api.trace.Span;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes each delivery and finds its route. Thread-safe once all routes are added. */
+final class Router {
+    private final ServiceContext context;
+    private final Participant service;
+    private final EventMessages<?> messages;
+    private final UnknownTypes unknownTypes;
+    private final Settlement settlement;
+    private final Redeliveries redeliveries;
+    private final Map<String, List<Route>> routesByType = new HashMap<>();
+    private final Map<String, String> namesByQueue = new HashMap<>();
+    private List<Route> ofOtherTypes = List.of();
+
+    Router(
+            ServiceContext context,
+            EventMessages<?> messages,
+            UnknownTypes unknownTypes,
+            Settlement settlement,
+            Redeliveries redeliveries) {
+        this.redeliveries = redeliveries;
+        this.context = context;
+        this.service = context.service();
+        this.messages = messages;
+        this.unknownTypes = unknownTypes;
+        this.settlement = settlement;
+    }
+
+    void add(String type, Route route) {
+        routesByType.computeIfAbsent(type, it -> new ArrayList<>()).add(route);
+        if (route.recipient().name() != null) {
+            namesByQueue.put(route.queue(), route.recipient().name());
+        }
+    }
+
+    void addForAllTypes(Route route) {
+        ofOtherTypes = List.of(route);
+    }
+
+    /**
+     * Takes a delivery on the connection's thread; never blocks.
+     *
+     * @param queue the service's queue, or one of a handler
+     */
+    void route(String queue, Delivery delivered) {
+        boolean isReplay = Replays.run(delivered.properties()).isPresent();
+        if (isReplay && !service.catchesUp()) {
+            settlement.ignoreReplay(delivered);
+            return;
+        }
+        Delivery delivery = messages.identified(delivered);
+        String type = UnknownTypes.typeOf(delivery);
+        boolean isUnknown = type != null && !service.consumes().contains(type);
+        // A decider's contract may be able to read a type that only a newer release consumes.
+        if (isUnknown && !ofOtherTypes.isEmpty() && isPostponed(queue, delivery)) {
+            return;
+        }
+        Heard event;
+        try {
+            event = messages.read(delivery.properties(), delivery.body());
+        } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+            if (!isUnknown || !isPostponed(queue, delivery)) {
+                settlement.fail(source(queue, delivery), Outcome.Failed.thrown(e, Retries.DEFAULT));
+            }
+            return;
+        }
+        if (Redeliveries.needsCopy(delivery)) {
+            redeliveries.replace(
+                    delivery, recipient(queue, delivery), returnQueue(queue), isAddressed(queue, delivery));
+        } else {
+            redeliveries.afterCopies(delivery, () -> dispatch(queue, delivery, event, isReplay));
+        }
+    }
+
+    private void dispatch(String queue, Delivery delivery, Heard event, boolean isReplay) {
+        var routes = routes(queue, delivery, event.type(), isReplay);
+        if (routes.isEmpty()) {
+            if (!isPostponed(queue, delivery)) {
+                String reason = noHandler(recipient(queue, delivery).label(), event.type());
+                settlement.fail(source(queue, delivery), new Outcome.Failed(reason, null, Retries.NONE, false));
+            }
+            return;
+        }
+        var local = routes.stream()
+                .filter(it -> !hasOwnQueue(it) || it.queue().equals(queue))
+                .findFirst();
+        var incoming =
+                local.map(it -> incoming(it, delivery, event, context.machine().tracing()));
+        if (routes.size() == 1 && incoming.isPresent() && !isReplay) {
+            incoming.get().route().execute(incoming.get());
+            return;
+        }
+        // All history takes this way, which keeps it in order.
+        var others =
+                routes.stream().filter(it -> local.filter(it::equals).isEmpty()).toList();
+        boolean isLast = recipient(queue, delivery).name() == null
+                && unnamed(event.type()).isEmpty();
+        settlement.forward(delivery, others, isLast ? event.id() : null, incoming);
+    }
+
+    /**
+     * Each handler normally gets its own copy from the broker. The service's queue also gets events for other queues:
+     * from the journal, from a release in which the type had a default handler, and from bindings made by hand.
+     */
+    private List<Route> routes(String queue, Delivery delivery, String type, boolean isReplay) {
+        var all = routesByType.getOrDefault(type, ofOtherTypes);
+        String name = recipient(queue, delivery).name();
+        if (name != null) {
+            return named(name, type).stream().toList();
+        }
+        // No handler's queue is bound to the publishers of plain messages.
+        boolean isOnlyCopy = isReplay || PlainMessages.isIdentified(delivery.properties());
+        return unnamed(type)
+                .filter(it -> isAddressed(queue, delivery) || (!hasOwnQueue(it) && !isOnlyCopy))
+                .map(List::of)
+                .orElse(all);
+    }
+
+    private boolean isAddressed(String queue, Delivery delivery) {
+        return !queue.equals(service.queue()) || label(delivery) != null;
+    }
+
+    private Optional<Route> unnamed(String type) {
+        return named(null, type);
+    }
+
+    private Optional<Route> named(@Nullable String name, String type) {
+        return routesByType.getOrDefault(type, ofOtherTypes).stream()
+                .filter(it -> Objects.equals(name, it.recipient().name()))
+                .findFirst();
+    }
+
+    private boolean hasOwnQueue(Route route) {
+        return !route.queue().equals(service.queue());
+    }
+
+    private Recipient recipient(String queue, Delivery delivery) {
+        return queue.equals(service.queue())
+                ? Recipient.of(service, label(delivery))
+                : new Recipient(service, namesByQueue.get(queue));
+    }
+
+    /** Only the service itself can publish to its own exchange, so a header from anywhere else addresses nothing. */
+    private @Nullable String label(Delivery delivery) {
+        return delivery.envelope().getExchange().equals(service.ownExchange())
+                ? Headers.text(delivery.properties(), Recipient.HEADER)
+                : null;
+    }
+
+    private boolean isPostponed(String queue, Delivery delivery) {
+        var postponement = unknownTypes.postponement(delivery);
+        postponement.ifPresent(it -> settlement.postpone(source(queue, delivery), it));
+        return postponement.isPresent();
+    }
+
+    /** The queue of an earlier release may no longer be bound. */
+    private String returnQueue(String queue) {
+        return service.queues().containsKey(queue) ? queue : service.queue();
+    }
+
+    private Settlement.Source source(String queue, Delivery delivery) {
+        return new Settlement.Source(
+                recipient(queue, delivery),
+                returnQueue(queue),
+                delivery,
+                context.machine().tracing().processing(queue, delivery));
+    }
+
+    private IncomingEvent incoming(Route route, Delivery delivery, Heard event, Tracing tracing) {
+        Span span = tracing.processing(route.queue(), delivery);
+        return new IncomingEvent(
+                route, delivery, event, route.recipient().inboxId(event.id()), span, settlement::settle);
+    }
+
+    /** Decodes a dead letter for a dry run. Throws what a delivery would fail with. */
+    IncomingEvent decode(DeadLetter letter) {
+        var delivery = messages.identified(Delivery.stored(letter.properties(), letter.body()));
+        Heard event = messages.read(delivery.properties(), delivery.body());
+        // The stored type can be missing or an alias.
+        Route route = named(Recipient.of(service, letter.handler()).name(), event.type())
+                .orElseThrow(() -> new NonRetryableException(noHandler(letter.handler(), event.type())));
+        return incoming(route, delivery, event, Tracing.none());
+    }
+
+    private static String noHandler(String recipient, String type) {
+        return "%s has no handler for %s".formatted(recipient, type);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.warren.messaging.encoding;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A codec that can read generic types and report which classes it would misread. Thread-safe. */
+@ApiStatus.Internal
+public interface CheckedCodec {
+
+    byte[] write(Object event) throws IOException;
+
+    Object read(byte[] json, Type type) throws IOException;
+
+    /** Returns the major version of Jackson that converts an event class. */
+    int jacksonVersion(Class<?> event);
+
+    /** Returns the fields of the event class, or of a part of it, that are known not to reach its JSON. */
+    default List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        return List.of();
+    }
+
+    /** Returns the fields of the event class, or of a part of it, that are known not to be set from its JSON. */
+    default List<String> unreadFields(Class<?> event, Class<?> type) {
+        return List.of();
+    }
+
+    /** Returns why no instance of a type can be created, where the type is the event class or part of it. */
+    Optional<String> cannotCreate(Class<?> event, Class<?> type);
+}

@@ -1,0 +1,162 @@
+package dev.warren.messaging.encoding;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.Version;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ser.BeanSerializer;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Converts events with a Jackson 2 mapper. */
+@ApiStatus.Internal
+public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
+
+    /** Returns the mapper for events, unless the application supplies one. */
+    public static ObjectMapper defaultMapper() {
+        var mapper = JsonMapper.builder()
+                .findAndAddModules()
+                // A shaded jar may have lost the service files of these two. Jackson ignores a second registration.
+                .addModules(new Jdk8Module(), new JavaTimeModule(), ZoneIds.module())
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .build();
+        var standard = mapper.getDeserializationConfig().getAnnotationIntrospector();
+        return mapper.setConfig(
+                mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new BooleanAliases(standard)));
+    }
+
+    @Override
+    public byte[] write(Object event) throws IOException {
+        return ZoneIds.write(mapper, event);
+    }
+
+    @Override
+    public Object read(byte[] json, Type type) throws IOException {
+        return ZoneIds.read(mapper, json, mapper.constructType(type));
+    }
+
+    @Override
+    public int jacksonVersion(Class<?> event) {
+        return 2;
+    }
+
+    @Override
+    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
+        try {
+            var unused = mapper.readValue("{}".getBytes(UTF_8), type);
+            return Optional.empty();
+        } catch (JsonProcessingException e) {
+            return EventClass.creationProblem(type, e instanceof InvalidDefinitionException, e.getOriginalMessage());
+        } catch (IOException | RuntimeException rejectedByTheClass) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        try {
+            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(type);
+            if (Modifier.isAbstract(type.getModifiers())
+                    || !(serializer instanceof UnknownSerializer || serializer instanceof BeanSerializer)) {
+                return List.of();
+            }
+            var description = mapper.getSerializationConfig().introspect(mapper.constructType(type));
+            if (description.findAnyGetter() != null) {
+                return List.of();
+            }
+            return serializer.properties().hasNext()
+                    ? withoutProperty(description, BeanPropertyDefinition::couldSerialize, EventClass.fields(type))
+                    : EventClass.fields(type).map(Field::getName).toList();
+        } catch (JsonProcessingException reportedWhenAnEventIsWritten) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<String> unreadFields(Class<?> event, Class<?> type) {
+        var config = mapper.getDeserializationConfig();
+        var javaType = mapper.constructType(type);
+        try {
+            var deserializer = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                    .createDummyInstance(config)
+                    .findRootValueDeserializer(javaType);
+            var description = config.introspect(javaType);
+            // A creator can set any field, and a class sets its final fields itself.
+            return deserializer instanceof BeanDeserializer bean
+                            && bean.getValueInstantiator().canCreateUsingDefault()
+                            && !bean.getValueInstantiator().canCreateUsingDelegate()
+                            && !bean.getValueInstantiator().canCreateFromString()
+                            && description.findAnySetterAccessor() == null
+                    ? withoutProperty(
+                            description,
+                            property -> true,
+                            EventClass.fields(type).filter(it -> !Modifier.isFinal(it.getModifiers())))
+                    : List.of();
+        } catch (JsonProcessingException reportedByCannotCreate) {
+            return List.of();
+        }
+    }
+
+    /** Returns none if a property has no field of its name, because it may stand for any of the fields. */
+    private static List<String> withoutProperty(
+            BeanDescription description, Predicate<BeanPropertyDefinition> isUsed, Stream<Field> fields) {
+        Class<?> type = description.getBeanClass();
+        var known = new HashSet<String>();
+        description.findProperties().stream().filter(isUsed).forEach(it -> known.add(it.getInternalName()));
+        if (!EventClass.fields(type).map(Field::getName).toList().containsAll(known)) {
+            return List.of();
+        }
+        known.addAll(description.getIgnoredPropertyNames());
+        return fields.map(Field::getName).filter(it -> !known.contains(it)).toList();
+    }
+
+    /** See {@link EventClass#alias}. */
+    private static final class BooleanAliases extends AnnotationIntrospector {
+        private final AnnotationIntrospector standard;
+
+        BooleanAliases(AnnotationIntrospector standard) {
+            this.standard = standard;
+        }
+
+        @Override
+        public Version version() {
+            return Version.unknownVersion();
+        }
+
+        @Override
+        public @Nullable List<PropertyName> findPropertyAliases(Annotated member) {
+            return member instanceof AnnotatedParameter parameter
+                    ? EventClass.alias(parameter.getDeclaringClass(), standard.findImplicitPropertyName(parameter))
+                            .map(it -> List.of(new PropertyName(it)))
+                            .orElse(null)
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.warren.messaging.limit;
+
+import dev.warren.messaging.Settings;
+import io.github.resilience4j.ratelimiter.RateLimiter;
+import io.github.resilience4j.ratelimiter.RateLimiterConfig;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the {@link Limits} of one handler or effect in this instance. Thread-safe. */
+@ApiStatus.Internal
+public final class Guard {
+
+    private static final long RECENTLY_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final String name;
+    private final Limits limits;
+    private final @Nullable RateLimiter rate;
+    private final @Nullable Breaker breaker;
+    private volatile long limitedAt = System.nanoTime() - RECENTLY_NANOS;
+
+    /**
+     * @param name such as {@code handler mail}
+     * @param longestWait how long {@link #tryAcquire} waits for the rate limit
+     */
+    public Guard(String name, Limits limits, Duration longestWait, Clock clock) {
+        this.name = name;
+        this.limits = limits;
+        breaker = limits.hasCircuitBreaker() ? new Breaker(name, clock) : null;
+        rate = limits.calls() == 0
+                ? null
+                : RateLimiter.of(
+                        name,
+                        RateLimiterConfig.custom()
+                                .limitForPeriod(limits.calls())
+                                .limitRefreshPeriod(limits.period())
+                                .timeoutDuration(longestWait)
+                                .build());
+    }
+
+    public boolean hasCircuitBreaker() {
+        return breaker != null;
+    }
+
+    public boolean isOpen() {
+        return breaker != null && breaker.outage() != null;
+    }
+
+    /** Returns whether work is expected to wait at the moment. */
+    public boolean holdsBack() {
+        return isOpen() || System.nanoTime() - limitedAt < RECENTLY_NANOS;
+    }
+
+    /** Returns how many calls would be permitted now. */
+    public int room() {
+        int byRate =
+                rate == null ? Integer.MAX_VALUE : Math.max(0, rate.getMetrics().getAvailablePermissions());
+        return breaker != null && isOpen() ? Math.min(byRate, breaker.permitsCall() ? 1 : 0) : byRate;
+    }
+
+    /** Returns the permission for one call, which the caller closes, or null if the call must wait. */
+    public @Nullable Permit tryAcquire() {
+        Breaker.Call call = breaker == null ? null : breaker.begin();
+        if (breaker != null && call == null) {
+            return null;
+        }
+        var permit = new Permit(call);
+        if (rate == null || rate.acquirePermission()) {
+            return permit;
+        }
+        limitedAt = System.nanoTime();
+        permit.close();
+        return null;
+    }
+
+    public void measure(MeterRegistry meters) {
+        if (breaker != null) {
+            Gauge.builder("warren.dependency.available", this, it -> it.isOpen() ? 0 : 1)
+                    .description(
+                            "1 while the external dependency is available, 0 while its circuit breaker suspends calls")
+                    .tag("dependency", name)
+                    .register(meters);
+        }
+    }
+
+    /** Adds the guards to the service's health details, if there are any. */
+    public static void describe(Collection<Guard> guards, Map<String, Object> health) {
+        var breakers = new TreeMap<String, String>();
+        var rates = new TreeMap<String, String>();
+        for (Guard it : guards) {
+            if (it.breaker != null) {
+                breakers.put(it.name, Objects.requireNonNullElse(it.breaker.outage(), "closed"));
+            }
+            if (it.rate != null) {
+                rates.put(
+                        it.name,
+                        "%s per %s in each instance"
+                                .formatted(it.limits.calls(), Settings.written(it.limits.period())));
+            }
+        }
+        if (!breakers.isEmpty()) {
+            health.put("circuitBreakers", breakers);
+        }
+        if (!rates.isEmpty()) {
+            health.put("rateLimits", rates);
+        }
+    }
+
+    /** Takes the result of one call. Closing it without a result reports nothing about the other system. Not thread-safe. */
+    public static final class Permit implements AutoCloseable {
+
+        private Breaker.@Nullable Call call;
+
+        private Permit(Breaker.@Nullable Call call) {
+            this.call = call;
+        }
+
+        /** @param message identifies the work in all its attempts */
+        public void succeeded(Object message) {
+            take().ifPresent(it -> it.succeeded(message));
+        }
+
+        /**
+         * Returns whether the failure counts as an attempt. Code that depends on the result must not block.
+         *
+         * @param longestWait after this time, a failure that is still undecided counts
+         */
+        public CompletableFuture<Boolean> failed(Object message, Throwable cause, Duration longestWait) {
+            return take().map(it -> it.failed(message, cause, longestWait))
+                    .orElseGet(() -> CompletableFuture.completedFuture(true));
+        }
+
+        @Override
+        public void close() {
+            take().ifPresent(Breaker.Call::isInconclusive);
+        }
+
+        private Optional<Breaker.Call> take() {
+            var taken = Optional.ofNullable(call);
+            call = null;
+            return taken;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.warren.messaging.limit;
+
+import dev.warren.messaging.time.OnwardClock;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Resilience4j circuit breaker that permits one probe for each interval while it is open. This class times the probes,
+ * because Spring Cloud's BOM selects versions of Resilience4j that cannot be given a clock. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ProbingBreaker {
+    private static final Duration NEVER = Duration.ofDays(365_000);
+
+    private final CircuitBreaker breaker;
+    private final Clock clock;
+    private volatile @Nullable Instant probeAt;
+
+    /** @param opening states when the breaker opens */
+    public ProbingBreaker(String name, CircuitBreakerConfig.Builder opening, Duration probeInterval, Clock clock) {
+        this.clock = new OnwardClock(clock);
+        breaker = CircuitBreaker.of(
+                name,
+                opening.waitDurationInOpenState(NEVER)
+                        .permittedNumberOfCallsInHalfOpenState(1)
+                        .build());
+        breaker.getEventPublisher().onStateTransition(change -> {
+            if (change.getStateTransition().getToState() == CircuitBreaker.State.OPEN) {
+                probeAt = this.clock.instant().plus(probeInterval);
+            }
+        });
+    }
+
+    /** Returns the breaker, which has the state and takes the results of calls. */
+    public CircuitBreaker breaker() {
+        return breaker;
+    }
+
+    /** Replaces the breaker's own method, which would never permit a probe. */
+    public boolean tryAcquirePermission() {
+        if (probeAt != null) {
+            permitProbeIfDue();
+        }
+        return breaker.tryAcquirePermission();
+    }
+
+    private synchronized void permitProbeIfDue() {
+        Instant due = probeAt;
+        if (due != null && clock.instant().isAfter(due)) {
+            probeAt = null;
+            breaker.transitionToHalfOpenState();
+        }
+    }
+}

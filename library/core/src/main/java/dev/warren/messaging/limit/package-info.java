@@ -1,0 +1,5 @@
+/** Rate limits and circuit breakers for handlers and effects. */
+@NullMarked
+package dev.warren.messaging.limit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,357 @@
+package dev.warren.messaging.outbox;
+
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.outbox.Outbox.Backlog;
+import dev.warren.messaging.time.Machine;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the outbox rows that the broker has confirmed, measures the backlog, and claims the rows that no instance has
+ * relayed. {@link #runOnce} is for one thread at a time; the other methods are thread-safe.
+ */
+@ApiStatus.Internal
+public final class OutboxSweep {
+    private static final Logger log = LoggerFactory.getLogger(OutboxSweep.class);
+    private static final int MOST_CLAIMED = 1000;
+    private static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration TICK_WHILE_DRAINING = Duration.ofMillis(50);
+    private static final Duration UNTIL_NEXT_POLL = Duration.ofSeconds(1);
+
+    /** Slightly longer than the pause between two polls of an idle service. */
+    private static final Duration CHECK_LASTS = Duration.ofMillis(4500);
+
+    /** After this many rounds in a row with confirms, a quiet round in which to delete their rows is unlikely. */
+    private static final int STEADY_ROUNDS = 5;
+
+    /** With more confirms than this at a poll, their rows may have to be deleted before the next one. */
+    private static final int MOST_CONFIRMS_WHILE_STEADY = 200;
+
+    private final Transactions transactions;
+    private final Outbox outbox;
+    private final Outgoing outgoing;
+    private final OutboxConfiguration settings;
+    private final Parking parking;
+    private final ProblemLog problems = new ProblemLog(log);
+    private final PollSchedule polls = new PollSchedule();
+    private final List<UUID> confirmed = new ArrayList<>();
+    private final Map<UUID, Duration> postponed = new HashMap<>();
+    private final Map<UUID, String> unpublishable = new HashMap<>();
+    private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private int busyRounds;
+
+    /** Whether confirms arrive all the time, and so slowly that each poll can delete their rows. */
+    private volatile boolean isSteady;
+
+    private boolean publishing;
+    private boolean moreWaits;
+    private boolean failed;
+    private int claimLimit = MOST_CLAIMED;
+    private volatile Backlog backlog = new Backlog(0, null);
+    private volatile @Nullable String outage;
+    private volatile @Nullable Instant foundEmptyAt;
+
+    /** Moves an outbox row to the dead letters. */
+    public interface Parking {
+        void park(Connection transaction, UUID id, String reason, Instant now) throws SQLException;
+    }
+
+    /** Creates a sweep that leaves the messages that the broker cannot take in the outbox. */
+    public OutboxSweep(Transactions transactions, Outbox outbox, Outgoing outgoing, OutboxConfiguration settings) {
+        this(transactions, outbox, outgoing, settings, (transaction, id, reason, now) -> {
+            throw new IllegalStateException("this runtime has no dead-letter table");
+        });
+    }
+
+    public OutboxSweep(
+            Transactions transactions,
+            Outbox outbox,
+            Outgoing outgoing,
+            OutboxConfiguration settings,
+            Parking parking) {
+        this.parking = parking;
+        this.transactions = transactions;
+        this.outbox = outbox;
+        this.outgoing = outgoing;
+        this.settings = settings;
+    }
+
+    /** Takes over messages that are committed to the outbox. Never blocks. */
+    public void relay(List<Message> messages) {
+        boolean wasIdle = polls.isIdle();
+        polls.wake();
+        outgoing.offer(messages);
+        if (wasIdle || (isSteady && !outgoing.isHalfEmpty())) {
+            wakeUps.offer(true);
+        }
+    }
+
+    public Backlog backlog() {
+        return backlog;
+    }
+
+    public int capacity() {
+        return settings.capacity();
+    }
+
+    public boolean isFull() {
+        return backlog.messages() >= settings.capacity();
+    }
+
+    public boolean isIdle() {
+        return polls.isIdle();
+    }
+
+    /**
+     * Checks that the outbox of an idle sweep is still empty, in a transaction that another job runs anyway. That saves the
+     * sweep's next poll. Without these calls, the sweep polls itself.
+     */
+    public void checkWhileIdle(Connection transaction, Instant now) throws SQLException {
+        if (!polls.isIdle()) {
+            return;
+        }
+        if (outbox.backlog(transaction, 1).messages() == 0) {
+            foundEmptyAt = now;
+        } else {
+            polls.wake();
+            wakeUps.offer(true);
+        }
+    }
+
+    private boolean isKnownToBeEmpty(Instant now) {
+        Instant at = foundEmptyAt;
+        return polls.isIdle() && at != null && Duration.between(at, now).abs().compareTo(CHECK_LASTS) < 0;
+    }
+
+    /** Why the database cannot be used, or null. */
+    public @Nullable String outage() {
+        return outage;
+    }
+
+    public void measure(MeterRegistry meters, InstantSource clock) {
+        Gauge.builder("warren.outbox.pending", this, it -> it.backlog.messages())
+                .description("Messages in the outbox that are committed but not yet confirmed by the broker")
+                .register(meters);
+        Gauge.builder("warren.outbox.capacity", this, OutboxSweep::capacity)
+                .description("Number of pending outbox messages at which the service starts to reject commands")
+                .register(meters);
+        Gauge.builder(
+                        "warren.outbox.oldest.age",
+                        () -> backlog.age(clock.instant()).toMillis() / 1000.0)
+                .description("Age of the oldest pending message in the outbox; 0 if there is none")
+                .baseUnit("seconds")
+                .register(meters);
+    }
+
+    /** Runs until {@link #stop}, and then until the outbox is empty, because a row that stays is published again. */
+    public void run(Machine machine) throws InterruptedException {
+        do {
+            runOnce(machine.now());
+            awaitWork(pause());
+        } while (!stopBy.isDone());
+        var pause = new CountDownLatch(1);
+        do {
+            confirmed.addAll(outgoing.takeConfirmed());
+            storeRefusals(machine.now());
+            attempt(this::deleteConfirmed);
+        } while (!failed
+                && !outgoing.isIdle()
+                && machine.now().isBefore(stopBy.join())
+                && !machine.happens(pause, TICK_WHILE_DRAINING));
+    }
+
+    /** Returns how long the next round can wait, unless {@link #awaitWork} ends earlier. */
+    Duration pause() {
+        if (moreWaits) {
+            return TICK_WHILE_DRAINING;
+        }
+        return polls.isIdle() || (isSteady && !failed && outgoing.isHalfEmpty()) ? UNTIL_NEXT_POLL : TICK;
+    }
+
+    /** Returns true as soon as the next round is needed, and false after the pause. */
+    boolean awaitWork(Duration pause) throws InterruptedException {
+        return wakeUps.poll(pause.toMillis(), TimeUnit.MILLISECONDS) != null;
+    }
+
+    /** @param deadline when the outbox is left as it is */
+    public void stop(Instant deadline) {
+        stopBy.complete(deadline);
+        wakeUps.offer(true);
+    }
+
+    /** Does what is due. A failure is reported, and the work is repeated a second later. */
+    public void runOnce(Instant now) {
+        boolean wasPublishing = publishing;
+        publishing = outgoing.isPublishing();
+        if (publishing && !wasPublishing) {
+            polls.hurry();
+        }
+        boolean isDue = !isKnownToBeEmpty(now) && polls.isDue(now);
+        if (failed && !isDue) {
+            return;
+        }
+        storeRefusals(now);
+        boolean isQuiet = !confirmed.addAll(outgoing.takeConfirmed());
+        busyRounds = isQuiet ? 0 : Math.min(busyRounds + 1, STEADY_ROUNDS);
+        isSteady = isDue && busyRounds == STEADY_ROUNDS && confirmed.size() <= MOST_CONFIRMS_WHILE_STEADY;
+        // Otherwise the deletion shares the transaction of the next poll.
+        if (moreWaits || !outgoing.isHalfEmpty() || confirmed.size() >= MOST_CLAIMED || (isQuiet && !isDue)) {
+            attempt(this::deleteConfirmed);
+        }
+        // A backlog drains as fast as it is confirmed.
+        if (isDue || (publishing && moreWaits && outgoing.isHalfEmpty())) {
+            attempt(() -> poll(now, isDue));
+        }
+    }
+
+    private void storeRefusals(Instant now) {
+        unpublishable.putAll(outgoing.takeUnpublishable());
+        postponed.putAll(outgoing.takePostponed());
+        if (!postponed.isEmpty()) {
+            attempt(() -> {
+                transact(transaction -> {
+                    outbox.postpone(transaction, postponed, now);
+                    return true;
+                });
+                outgoing.forget(List.copyOf(postponed.keySet()));
+                postponed.clear();
+            });
+        }
+        if (postponed.isEmpty()) {
+            unpublishable.forEach((id, reason) -> park(id, reason, now));
+            unpublishable.clear();
+        }
+    }
+
+    /** After a failure, the row is published and refused again when its delay has passed. */
+    private void park(UUID id, String reason, Instant now) {
+        try {
+            Availability.call(transactions, transaction -> {
+                parking.park(transaction, id, reason, now);
+                return true;
+            });
+            log.error(
+                    "Message {} cannot be published and is parked as a dead letter: {}. Fix the cause, then redrive or"
+                            + " discard it",
+                    id,
+                    reason);
+            problems.ended("parking", "Messages that cannot be published are moved to the dead letters again");
+        } catch (SQLException | RuntimeException | OutOfMemoryError e) {
+            problems.occurred(
+                    "parking",
+                    ("Message %s cannot be published (%s) and stays in the outbox, because it cannot be parked: %s."
+                                    + " Warren retries both; if this persists, fix either cause")
+                            .formatted(id, reason, Failures.reason(e)));
+        }
+    }
+
+    private void deleteConfirmed() throws SQLException {
+        if (!confirmed.isEmpty()) {
+            transact(transaction -> true);
+        }
+    }
+
+    private void poll(Instant now, boolean measures) throws SQLException {
+        moreWaits = false;
+        int room = publishing ? Math.min(outgoing.room(), claimLimit) : 0;
+        List<Message> claimed = transact(transaction -> {
+            if (measures) {
+                boolean wasQuiet = polls.begin();
+                backlog = outbox.backlog(transaction, settings.capacity());
+                if (wasQuiet && publishing && backlog.messages() == 0) {
+                    polls.foundNothing();
+                }
+            }
+            return room == 0 || backlog.messages() == 0
+                    ? List.of()
+                    : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
+        });
+        problems.ended("failure", "The sweep of the outbox works again");
+        claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
+        // Large ones are claimed as others have left, so there may be more of them.
+        moreWaits = room > 0
+                && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
+        outgoing.offer(claimed);
+    }
+
+    /** Each transaction first deletes the confirmed rows. */
+    private <T> T transact(Sql.Work<T> work) throws SQLException {
+        T result = Availability.callPipelined(transactions, transaction -> {
+            outbox.delete(transaction, List.copyOf(confirmed));
+            return work.in(transaction);
+        });
+        outgoing.forget(confirmed);
+        confirmed.clear();
+        failed = false;
+        outage = null;
+        problems.ended("outage", "The database is available again, and the outbox is swept");
+        return result;
+    }
+
+    private interface Statements {
+        void run() throws SQLException;
+    }
+
+    private void attempt(Statements statements) {
+        try {
+            statements.run();
+        } catch (SQLException
+                | RuntimeException
+                | StackOverflowError
+                | LinkageError
+                | AssertionError
+                | OutOfMemoryError e) {
+            failed = true;
+            polls.wake();
+            report(e);
+        }
+    }
+
+    private void report(Throwable failure) {
+        outage = Availability.outage(transactions, failure)
+                .map(Failures::describeOutage)
+                .orElse(null);
+        if (outage != null) {
+            problems.occurred(
+                    "outage",
+                    ("The outbox is not swept until the database recovers: %s. Its messages are kept, and the sweep"
+                                    + " resumes automatically")
+                            .formatted(outage));
+        } else if (Failures.isLostConnection(failure)) {
+            polls.hurry();
+        } else {
+            // The statement may have exceeded its time limit.
+            claimLimit = Math.max(1, claimLimit / 4);
+            problems.occurred(
+                    "failure",
+                    "The sweep of the outbox failed and will be retried with less work: " + Failures.reason(failure));
+        }
+    }
+}

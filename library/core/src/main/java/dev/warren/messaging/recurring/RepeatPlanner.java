@@ -1,0 +1,203 @@
+package dev.warren.messaging.recurring;
+
+import static dev.warren.messaging.recurring.Repeat.GENERATED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.MILLIS;
+
+import dev.warren.messaging.recurring.RepeatRows.Pending;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides which outbox rows one instance stores and withdraws, so that each recurring event has one pending row.
+ *
+ * <p>An instance changes only rows of instances that started before it. During a rolling release, the new schedule
+ * therefore wins, and an old instance does not withdraw an event that it does not know. Does no I/O; not thread-safe.
+ */
+final class RepeatPlanner {
+
+    /** How long before an occurrence the outbox is checked for duplicates, and a withdrawn row is stored again. */
+    private static final Duration LAST_CHECK = Duration.ofSeconds(2);
+
+    /** The next occurrence of the recurring event that is declared at a position. */
+    record Next(int position, String name, Instant due, String type, Object event) {}
+
+    record Insert(UUID id, Next occurrence) {}
+
+    /** The changes for one transaction. Rows are deleted first, because an insert may reuse an id. */
+    record Plan(List<Pending> deletes, List<Insert> inserts, List<Next> upcoming) {
+
+        /** Returns when the outbox must be checked again, or {@link Instant#MAX} if nothing recurs. */
+        Instant nextCheck(Instant now) {
+            return upcoming.stream()
+                    .flatMap(it -> Stream.of(it.due().minus(LAST_CHECK), it.due()))
+                    .filter(now::isBefore)
+                    .min(Instant::compareTo)
+                    .orElse(Instant.MAX);
+        }
+    }
+
+    private final String service;
+    private final List<Repeat> repeats;
+    private final Function<Object, String> types;
+    private final Instant start;
+    private List<Next> upcoming = List.of();
+    private boolean starting = true;
+
+    /** @param start when this instance started, by the database's clock */
+    RepeatPlanner(String service, List<Repeat> repeats, Function<Object, String> types, Instant start) {
+        this.types = types;
+        this.service = service;
+        this.repeats = List.copyOf(repeats);
+        this.start = start;
+    }
+
+    /** Plans the changes. Rows that are due are never changed, because the sweep may have claimed them. */
+    Plan plan(List<Pending> rows, Instant now) {
+        var unmatched = new ArrayList<>(rows);
+        unmatched.removeIf(row -> !row.due().isAfter(now));
+        List<Next> expected = expected(now);
+        Map<Integer, Pending> matches = match(expected, unmatched);
+
+        var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        unmatched.stream().filter(row -> isObsolete(row, now)).forEach(plan.deletes()::add);
+        var taken = new HashSet<UUID>();
+        rows.stream()
+                .filter(row -> row.due().isAfter(now) && !plan.deletes().contains(row))
+                .forEach(row -> taken.add(row.id()));
+
+        for (Next next : expected) {
+            Pending row = matches.get(next.position());
+            if (row == null) {
+                // If a newer instance has withdrawn the row, it is stored again only if this one still runs by then.
+                if (!upcoming.contains(next) || isImminent(next.due(), now)) {
+                    plan.inserts().add(new Insert(newId(next, taken), next));
+                }
+                plan.upcoming().add(next);
+            } else if (isFromOlderInstance(row)) {
+                Schedule schedule = repeats.get(next.position()).schedule();
+                Next moved = at(next, starting ? schedule.takeOver(row.due(), now) : schedule.correct(row.due(), now));
+                plan.deletes().add(row);
+                plan.inserts().add(new Insert(isDueAt(row, moved) ? row.id() : newId(moved, taken), moved));
+                plan.upcoming().add(moved);
+            } else {
+                plan.upcoming().add(isDueAt(row, next) ? next : at(next, row.due()));
+            }
+        }
+        return plan;
+    }
+
+    /** To be called when the changes of a plan are committed. */
+    void committed(Plan plan) {
+        upcoming = plan.upcoming();
+        starting = false;
+    }
+
+    private List<Next> expected(Instant now) {
+        if (!starting) {
+            return upcoming.stream()
+                    .map(it -> it.due().isAfter(now)
+                            ? it
+                            : at(it, repeats.get(it.position()).schedule().after(now)))
+                    .toList();
+        }
+        var first = new ArrayList<Next>();
+        var unnamed = new HashMap<String, Integer>();
+        for (Repeat repeat : repeats) {
+            Instant due = repeat.schedule().after(now);
+            Object event = repeat.event().apply(due);
+            String type = types.apply(event);
+            String name =
+                    repeat.name() != null ? repeat.name() : type + GENERATED + unnamed.merge(type, 1, Integer::sum);
+            first.add(new Next(first.size(), name, due, type, event));
+        }
+        return first;
+    }
+
+    private Next at(Next next, Instant due) {
+        return due.equals(next.due())
+                ? next
+                : new Next(
+                        next.position(),
+                        next.name(),
+                        due,
+                        next.type(),
+                        repeats.get(next.position()).event().apply(due));
+    }
+
+    /**
+     * Finds the row of each recurring event, by position, and removes it from {@code rows}. The time counts before a
+     * generated name, because the numbers shift when a release reorders or removes unnamed events of one type.
+     */
+    private Map<Integer, Pending> match(List<Next> expected, List<Pending> rows) {
+        BiPredicate<Next, Pending> sameName = (next, row) -> next.name().equals(row.name());
+        BiPredicate<Next, Pending> sameType = (next, row) -> mayBelongTo(row, next);
+        BiPredicate<Next, Pending> sameTime = (next, row) -> isDueAt(row, next);
+        List<BiPredicate<Next, Pending>> rules = List.of(
+                sameName.and(sameTime.or((next, row) -> isNamed(row))), sameType.and(sameTime), sameName, sameType);
+        var matches = new HashMap<Integer, Pending>();
+        // Rows that this instance cannot withdraw come first, so that any duplicate is one that it can.
+        for (boolean older : List.of(false, true)) {
+            for (var rule : rules) {
+                for (Next next : expected) {
+                    if (!matches.containsKey(next.position())) {
+                        rows.stream()
+                                .filter(row -> isFromOlderInstance(row) == older && rule.test(next, row))
+                                .findFirst()
+                                .ifPresent(row -> matches.put(next.position(), row));
+                        rows.remove(matches.get(next.position()));
+                    }
+                }
+            }
+        }
+        return matches;
+    }
+
+    private static boolean mayBelongTo(Pending row, Next next) {
+        return row.type().equals(next.type()) && (!isNamed(row) || next.name().contains(GENERATED));
+    }
+
+    private static boolean isNamed(Pending row) {
+        return row.name() != null && !row.name().contains(GENERATED);
+    }
+
+    private static boolean isDueAt(Pending row, Next next) {
+        return row.due().equals(next.due().truncatedTo(MILLIS));
+    }
+
+    private boolean isFromOlderInstance(Pending row) {
+        return row.instanceStart().isBefore(start);
+    }
+
+    /** An imminent row with a name may have been stored again by a running instance that still declares the event. */
+    private boolean isObsolete(Pending row, Instant now) {
+        return isFromOlderInstance(row) && (starting || row.name() == null || !isImminent(row.due(), now));
+    }
+
+    private static boolean isImminent(Instant due, Instant now) {
+        return !due.minus(LAST_CHECK).isAfter(now);
+    }
+
+    /**
+     * Prefers the id that versions of Warren without names compute, so that an instance of such a version stores the
+     * same row and not a second one. After a reordering, another recurring event may hold that id.
+     */
+    private UUID newId(Next next, Set<UUID> taken) {
+        String key = "%s %s %s %s".formatted(service, next.type(), next.position(), next.due());
+        UUID id = UUID.nameUUIDFromBytes(key.getBytes(UTF_8));
+        while (!taken.add(id)) {
+            id = UUID.nameUUIDFromBytes((id + " " + next.name()).getBytes(UTF_8));
+        }
+        return id;
+    }
+}

@@ -1,0 +1,168 @@
+package dev.warren.messaging.recurring;
+
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.recurring.RepeatPlanner.Plan;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the next occurrence of each recurring event in the outbox, as {@link RepeatPlanner} decides. */
+@ApiStatus.Internal
+public final class Repeats implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(Repeats.class);
+
+    /** The clock may be adjusted, and an instance of an older release may store rows. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Writes an event to the outbox, where it waits until it is due. */
+    public interface Store {
+        void until(Instant due, Connection transaction, UUID id, Object event, Map<String, String> headers)
+                throws SQLException;
+    }
+
+    private record Checked(Plan plan, Instant at) {}
+
+    private final ProblemLog problems = new ProblemLog(log);
+    private final String service;
+    private final List<Repeat> repeats;
+    private final Function<Object, String> types;
+    private final Store store;
+    private final DataSource database;
+    private final Clock clock;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+    private volatile @Nullable Thread thread;
+
+    /** When the next check is due, by {@link System#nanoTime}. A failed check does not move it. */
+    private volatile long checkDueAt = System.nanoTime();
+
+    public Repeats(
+            String service,
+            List<Repeat> repeats,
+            Function<Object, String> types,
+            Store store,
+            DataSource database,
+            Clock clock) {
+        this.service = service;
+        this.repeats = repeats;
+        this.types = types;
+        this.store = store;
+        this.database = database;
+        this.clock = clock;
+    }
+
+    /** Stores the first occurrences before it returns, so that a mistake is reported to the caller. */
+    public void start() throws SQLException {
+        Instant start = clock.instant();
+        var planner = new RepeatPlanner(service, repeats, types, start);
+        try {
+            Checked first = check(planner, start);
+            // If the last recurring event was removed, an instance of the previous release may store it again.
+            if (!repeats.isEmpty() || !first.plan().deletes().isEmpty()) {
+                Thread checker = Waits.thread("repeats", () -> run(planner, start, first));
+                thread = checker;
+                checker.start();
+            }
+        } catch (SQLException e) {
+            if (!repeats.isEmpty()) {
+                throw e;
+            }
+            log.warn(
+                    "Could not check the outbox for recurring events that are no longer declared; any such "
+                            + "events stay scheduled until the next start: {}",
+                    e.getMessage());
+        }
+    }
+
+    private void run(RepeatPlanner planner, Instant start, Checked first) throws InterruptedException {
+        Duration wait = untilNextCheck(first);
+        while (!Waits.happens(closing, wait)) {
+            try {
+                wait = untilNextCheck(check(planner, start));
+                problems.ended("check", "Recurring events are stored again");
+            } catch (SQLException | RuntimeException e) {
+                problems.occurred(
+                        "check", "Recurring events could not be stored; retrying in " + PAUSE + ": " + e.getMessage());
+                wait = PAUSE;
+            }
+        }
+    }
+
+    private Duration untilNextCheck(Checked last) {
+        Instant now = clock.instant();
+        Instant next = last.plan().nextCheck(last.at());
+        Duration wait = next.isBefore(now.plus(LONGEST_WAIT))
+                ? Duration.between(now, next).plusMillis(1)
+                : LONGEST_WAIT;
+        checkDueAt = System.nanoTime() + wait.toNanos();
+        return wait;
+    }
+
+    public List<Unfinished> overdue() {
+        var late = Duration.ofNanos(System.nanoTime() - checkDueAt);
+        return thread == null
+                ? List.of()
+                : List.of(new Unfinished(Unfinished.Kind.DUE, late, "recurring events have not been scheduled"));
+    }
+
+    private Checked check(RepeatPlanner planner, Instant start) throws SQLException {
+        Checked checked = Sql.transact(database, transaction -> {
+            var rows = RepeatRows.lock(transaction, service, clock.instant());
+            // Read after the lock: a row may have become due, and been claimed, while this instance waited.
+            Instant now = clock.instant();
+            Plan plan = planner.plan(rows, now);
+            apply(transaction, plan, start);
+            return new Checked(plan, now);
+        });
+        planner.committed(checked.plan());
+        for (var row : checked.plan().deletes()) {
+            if (checked.plan().inserts().stream().noneMatch(it -> it.id().equals(row.id()))) {
+                log.info(
+                        "Cancelled the recurring event {} due at {}: it was removed, rescheduled or stored twice",
+                        Objects.requireNonNullElse(row.name(), row.type()),
+                        row.due());
+            }
+        }
+        return checked;
+    }
+
+    private void apply(Connection transaction, Plan plan, Instant start) throws SQLException {
+        for (var row : plan.deletes()) {
+            RepeatRows.delete(transaction, row.id());
+        }
+        for (var insert : plan.inserts()) {
+            var next = insert.occurrence();
+            store.until(next.due(), transaction, insert.id(), next.event(), RepeatRows.headers(next.name(), start));
+        }
+    }
+
+    /** Waits up to five seconds for the database. The next start stores any event that is missing and not yet due. */
+    @Override
+    public void close() throws InterruptedException {
+        closing.complete(null);
+        Thread checker = thread;
+        if (checker != null) {
+            checker.join(CLOSE_TIMEOUT.toMillis());
+        }
+    }
+}

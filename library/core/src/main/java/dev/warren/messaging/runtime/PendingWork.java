@@ -1,0 +1,126 @@
+package dev.warren.messaging.runtime;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.consume.OpenDeliveries;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Finds the messages of a service that are not handled yet: in its outbox, in its queues and in this instance. */
+@ApiStatus.Internal
+public record PendingWork(Participant service, Dependencies infrastructure, OpenDeliveries deliveries) {
+
+    /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
+    private static final String OUTBOX =
+            "select count(*) as messages from /*warren.*/outbox where said_at <= ? or exchange = ?";
+
+    /** A message that the broker is moving between two places is in neither, so one look is not enough. */
+    private static final int QUIET_LOOKS = 3;
+
+    private static final int PAUSE_MILLIS = 25;
+    private static final int CLOSE_MILLIS = 2000;
+
+    /** @param began when the timeout began, by {@link System#nanoTime} */
+    public void awaitNone(long began, Duration timeout) throws InterruptedException {
+        try {
+            Connection connection = Connections.open(
+                    infrastructure.broker(), null, infrastructure.nodes(), service.name() + " waits until idle");
+            try {
+                awaitNone(Link.channel(connection), began, timeout);
+            } finally {
+                connection.abort(CLOSE_MILLIS);
+            }
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            throw new IllegalStateException(
+                    "Cannot count the messages in the queues of %s: %s"
+                            .formatted(service.name(), BrokerTrouble.inWords(e)),
+                    e);
+        } catch (SQLException e) {
+            throw new IllegalStateException(
+                    "Cannot count the messages in the outbox of %s: %s".formatted(service.name(), e.getMessage()), e);
+        }
+    }
+
+    private void awaitNone(Channel channel, long began, Duration timeout)
+            throws IOException, SQLException, InterruptedException {
+        long received = deliveries.received();
+        int quiet = 0;
+        while (quiet < QUIET_LOOKS) {
+            deliveries.awaitNone(timeout.minusNanos(System.nanoTime() - began));
+            // Neither the broker nor the database notifies a client when a queue or the outbox is empty.
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            List<String> pending = find(channel);
+            long before = received;
+            received = deliveries.received();
+            if (pending.isEmpty() && received == before) {
+                quiet++;
+            } else if (System.nanoTime() - began > timeout.toNanos()) {
+                throw new IllegalStateException("%s was not idle within %s. Pending messages: %s"
+                        .formatted(
+                                service.name(),
+                                timeout,
+                                pending.isEmpty() ? "new ones keep arriving" : String.join(", ", pending)));
+            } else {
+                quiet = 0;
+            }
+        }
+    }
+
+    /** Looks in the order in which a message travels. */
+    private List<String> find(Channel channel) throws IOException, SQLException {
+        var pending = new ArrayList<String>();
+        try {
+            add(pending, unsent(), "in the outbox");
+        } catch (SQLException e) {
+            // A pool may hand out a connection that the server has closed.
+            if (!Failures.isLostConnection(e)) {
+                throw e;
+            }
+            pending.add("an unknown number in the outbox (%s)".formatted(Failures.reason(e)));
+        }
+        for (String queue : queues()) {
+            add(pending, channel.queueDeclarePassive(queue).getMessageCount(), "in queue " + queue);
+        }
+        add(pending, deliveries.count(), "being handled");
+        return pending;
+    }
+
+    private long unsent() throws SQLException {
+        return Sql.select(
+                        infrastructure.database(),
+                        OUTBOX,
+                        row -> row.number("messages"),
+                        infrastructure.clock().instant(),
+                        service.ownExchange())
+                .getFirst();
+    }
+
+    private static void add(List<String> pending, long messages, String where) {
+        if (messages > 0) {
+            pending.add(messages + " " + where);
+        }
+    }
+
+    private Set<String> queues() {
+        var queues = new TreeSet<>(service.queues().keySet());
+        queues.addAll(service.routes().queues());
+        Participant.RETRY_QUEUE_DELAYS.forEach(delay -> queues.add(service.retryQueue(delay)));
+        queues.add(service.deadQueue());
+        return queues;
+    }
+}

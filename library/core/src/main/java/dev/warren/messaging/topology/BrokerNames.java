@@ -1,0 +1,30 @@
+package dev.warren.messaging.topology;
+
+import dev.warren.messaging.broker.MessageSize;
+import java.nio.charset.StandardCharsets;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Checks names that the application chooses against the limits of AMQP. */
+@ApiStatus.Internal
+public final class BrokerNames {
+
+    private static final int MAX_BYTES = 255;
+
+    private BrokerNames() {}
+
+    public static String check(String what, @Nullable String name) {
+        if (name == null || name.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            throw new IllegalArgumentException("%s must be text of at most %s bytes but was %s"
+                    .formatted(what, MAX_BYTES, MessageSize.shortened(String.valueOf(name))));
+        }
+        return name;
+    }
+
+    public static String checkNotEmpty(String what, String name) {
+        if (check(what, name).isEmpty()) {
+            throw new IllegalArgumentException(what + " must not be empty");
+        }
+        return name;
+    }
+}

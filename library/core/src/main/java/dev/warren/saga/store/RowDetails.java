@@ -1,0 +1,34 @@
+package dev.warren.saga.store;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a saga's row that only the store needs.
+ *
+ * @param data the JSON of the data, or null before the start
+ * @param progress the JSON of the rest of the state, with the stamp
+ * @param timeoutSince when the oldest running timeout began; null if none runs, or if that is unknown
+ * @param otherTimer when the first timer expires that is not a timeout
+ * @param queuedFor the effects for which a call waits
+ * @param wasDequeued whether the instance was read because of a row in {@code warren_saga_calls}, which must then go
+ * @param commandIds the ids of the commands of the last decision, by the sequence of their events
+ */
+@ApiStatus.Internal
+public record RowDetails(
+        InstanceStamp stamp,
+        @Nullable String data,
+        String progress,
+        @Nullable Instant timeoutSince,
+        @Nullable Instant otherTimer,
+        Set<String> queuedFor,
+        boolean wasDequeued,
+        Map<Long, UUID> commandIds) {
+
+    public static final RowDetails NONE =
+            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of());
+}

@@ -1,0 +1,27 @@
+package dev.warren.saga.store;
+
+import dev.warren.messaging.health.Unfinished;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What the sagas of a running service share. */
+@ApiStatus.Internal
+public record SagaServices(
+        Calls calls, KnownDefinitions definitions, StrandedInstances stranded, SagaInterceptors interceptors) {
+
+    public static SagaServices of(int concurrency, List<KnownDefinitions.Own> sagas, SagaInterceptors interceptors) {
+        var definitions = new KnownDefinitions(sagas);
+        return new SagaServices(new Calls(concurrency), definitions, new StrandedInstances(definitions), interceptors);
+    }
+
+    /** For callers that have no settings and no interceptors. */
+    public static SagaServices byDefault(List<KnownDefinitions.Own> sagas) {
+        return of(64, sagas, new SagaInterceptors(List.of(), List.of()));
+    }
+
+    public List<Unfinished> unfinished() {
+        return Stream.concat(calls.overdue().stream(), stranded.unfinished().stream())
+                .toList();
+    }
+}

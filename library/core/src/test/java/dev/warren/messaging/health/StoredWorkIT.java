@@ -1,0 +1,44 @@
+package dev.warren.messaging.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Forwarding;
+import dev.warren.messaging.database.RuntimeTables;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class StoredWorkIT {
+    private long second;
+
+    @Test
+    void empty_tables_are_queried_every_18_seconds() throws SQLException {
+        var queriedAt = new ArrayList<Long>();
+        try (var tables = new RuntimeTables()) {
+            var counting = Forwarding.to(tables.database, DataSource.class, call -> {
+                if (call.name().equals("getConnection")) {
+                    queriedAt.add(second);
+                }
+                return call.proceed();
+            });
+            var work = new StoredWork(
+                    new Participant("tally-service", "tally", Set.of()),
+                    counting,
+                    InstantSource.system(),
+                    Duration.ofSeconds(40),
+                    () -> Duration.ofSeconds(second).toNanos());
+
+            for (; second < 60; second++) {
+                assertThat(work.find()).isEmpty();
+            }
+        }
+        assertThat(queriedAt).containsExactly(0L, 18L, 36L, 54L);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.warren.messaging.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
+import dev.warren.messaging.Settings;
+import dev.warren.messaging.database.Forwarding;
+import dev.warren.messaging.events.Message;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Counts how often the sweep's thread wakes up. */
+class OutboxSweepTest {
+
+    private static final int MEMORY = 2000;
+
+    /** Supports only the statement with which a transaction is checked before its commit. */
+    private final Connection connection = Forwarding.to(
+            this,
+            Connection.class,
+            call -> call.name().equals("createStatement") ? Forwarding.to(this, Statement.class, it -> false) : false);
+
+    private Instant now = Instant.parse("2026-01-31T12:00:00Z");
+    private int rows;
+    private int polls;
+
+    private final Outbox outbox = new Outbox() {
+        @Override
+        public Backlog backlog(Connection transaction, int limit) {
+            polls++;
+            return new Backlog(0, null);
+        }
+
+        @Override
+        public void delete(Connection transaction, Collection<UUID> confirmed) {
+            rows -= confirmed.size();
+        }
+    };
+    private final Broker broker = new Broker();
+    private final OutboxSweep sweep = new OutboxSweep(
+            work -> work.in(connection),
+            outbox,
+            broker,
+            Settings.read(OutboxConfiguration.class, (name, type) -> null));
+
+    private static final class Broker extends Outgoing {
+        Broker() {
+            super(MEMORY);
+        }
+
+        @Override
+        public boolean isPublishing() {
+            return true;
+        }
+
+        void confirmAll() throws InterruptedException {
+            while (hasWaiting()) {
+                landed(next(0), true);
+            }
+        }
+    }
+
+    @BeforeEach
+    void becomeIdle() throws InterruptedException {
+        rounds(3, 0);
+    }
+
+    @Test
+    void an_idle_sweep_wakes_once_a_second_and_at_once_for_a_message() throws InterruptedException {
+        assertThat(rounds(40, 0)).isEqualTo(40);
+        assertThat(polls).isEqualTo(10);
+
+        publish(1);
+        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+        rounds(1, 0);
+        assertThat(rows).isZero();
+    }
+
+    @Test
+    void under_a_light_load_it_wakes_only_to_poll() throws InterruptedException {
+        rounds(3, 10);
+
+        assertThat(rounds(40, 10)).isEqualTo(40);
+        assertThat(polls).isEqualTo(40);
+        assertThat(rows).isEqualTo(10);
+    }
+
+    @Test
+    void a_burst_wakes_it_before_the_memory_is_full() throws InterruptedException {
+        rounds(5, 10);
+        assertThat(sweep.awaitWork(Duration.ZERO)).isFalse();
+
+        publish(MEMORY / 2);
+
+        assertThat(sweep.awaitWork(Duration.ZERO)).isTrue();
+    }
+
+    @Test
+    void under_a_heavy_load_it_also_runs_between_the_polls() throws InterruptedException {
+        rounds(3, 500);
+
+        assertThat(rounds(10, 500)).isEqualTo(50);
+    }
+
+    private int rounds(int seconds, int messagesPerSecond) throws InterruptedException {
+        polls = 0;
+        int rounds = 0;
+        for (Instant end = now.plusSeconds(seconds); now.isBefore(end); rounds++) {
+            sweep.runOnce(now);
+            Duration pause = sweep.pause();
+            publish((int) (messagesPerSecond * pause.toMillis() / 1000));
+            sweep.awaitWork(Duration.ZERO);
+            now = now.plus(pause);
+        }
+        return rounds;
+    }
+
+    private void publish(int messages) throws InterruptedException {
+        if (messages > 0) {
+            rows += messages;
+            List<Message> committed = Stream.generate(
+                            () -> new Message(UUID.randomUUID(), "", "", new BasicProperties(), new byte[0]))
+                    .limit(messages)
+                    .toList();
+            sweep.relay(committed);
+            broker.confirmAll();
+        }
+    }
+}

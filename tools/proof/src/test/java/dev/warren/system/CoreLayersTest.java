@@ -1,0 +1,56 @@
+package dev.warren.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.warren.Warren;
+import dev.warren.messaging.Messaging;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The table of the core's packages in the manual is the definition of its layers. */
+class CoreLayersTest {
+    private static final String ROOT = Warren.class.getPackageName();
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\w+ \\| `([a-z.]+)` \\|");
+    private static final JavaClasses CORE = new ClassFileImporter()
+            .importUrl(Warren.class.getProtectionDomain().getCodeSource().getLocation());
+
+    @Test
+    void the_table_has_each_package_once() throws IOException {
+        assertThat(packages())
+                .containsExactlyInAnyOrderElementsOf(
+                        CORE.stream().map(JavaClass::getPackageName).distinct().toList());
+    }
+
+    @Test
+    void a_package_uses_only_those_that_follow_it() throws IOException {
+        List<String> packages = packages();
+
+        assertThat(CORE.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
+                .filteredOn(use -> packages.contains(packageOf(use.getTargetClass())))
+                .isNotEmpty()
+                .filteredOn(use -> packages.indexOf(packageOf(use.getTargetClass()))
+                        < packages.indexOf(packageOf(use.getOriginClass())))
+                .map(Dependency::getDescription)
+                .isEmpty();
+    }
+
+    private static String packageOf(JavaClass type) {
+        String outermost = type.getBaseComponentType().getName().split("\\$", 2)[0];
+        return outermost.equals(Messaging.class.getName()) ? ROOT : type.getPackageName();
+    }
+
+    private static List<String> packages() throws IOException {
+        return ROW.matcher(Files.readString(Path.of("../../docs/reference/architecture.md")))
+                .results()
+                .map(row -> row.group(1).equals(ROOT) ? ROOT : ROOT + "." + row.group(1))
+                .toList();
+    }
+}
