@@ -4,7 +4,11 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** Why an order was cancelled. */
+/**
+ * Why an order was cancelled.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public enum CancellationReason {
     UNKNOWN_USER,

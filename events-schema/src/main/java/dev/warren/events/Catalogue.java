@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists the shop's event types and request types, and converts events to and from JSON. It maps each wire name, such as
  * {@code order.placed.v2}, to a Java record and a JSON Schema. All methods are thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Catalogue {

@@ -27,6 +27,8 @@ import org.joda.money.Money;
  * {@code {"amount":"12.50","currency":"EUR"}}, and the other types as strings. Reading an invalid value throws a
  * {@code JsonMappingException} whose original message states the rule and the actual value. The module can be
  * registered with any number of mappers, and they remain thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class ContractModule extends SimpleModule {

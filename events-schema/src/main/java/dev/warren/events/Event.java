@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
  * An event that one of the shop's services publishes. Events are immutable and thread-safe. Each record validates its
  * fields in its constructor and throws {@link InvalidFieldException} for an invalid value, so every instance can be
  * serialized and read back.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public sealed interface Event permits UserEvent, OrderEvent, PaymentEvent, NotificationEvent {

@@ -12,6 +12,8 @@ import org.apiguardian.api.API;
 /**
  * Provides the shop's events as a {@link Contract} for the messaging library. To use this class, add that library to
  * your class path.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class EventContract {

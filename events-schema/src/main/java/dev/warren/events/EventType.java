@@ -15,6 +15,7 @@ import org.apiguardian.api.API;
  * @param dataSchema the {@code $id} of its JSON Schema, such as {@code urn:warren:schema:order.placed.v1}
  * @param personal whether the event contains personal data; such events are never stored in the journal, the stream
  *     that retains published events
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record EventType(String name, Class<?> eventClass, String exchange, URI dataSchema, boolean personal) {

@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
  * Thrown when the data of an event is not valid JSON or fails validation. Retrying cannot help, so the consumer
  * dead-letters the message. An operator then corrects and redrives it, or discards it. The exception contains no names
  * or email addresses, and has no cause, because a cause could reveal them.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class InvalidEventException extends RuntimeException {

@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
  *
  * <p>{@link Catalogue#read} reports the same error as an {@link InvalidEventException}. The HTTP API reports it as a
  * client error.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class InvalidFieldException extends IllegalArgumentException {

@@ -6,7 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apiguardian.api.API;
 
-/** The events that notification-service publishes. */
+/**
+ * The events that notification-service publishes.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public sealed interface NotificationEvent extends Event {
 

@@ -6,7 +6,11 @@ import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The ID of a notification. IDs sort by their string form, as PostgreSQL sorts {@code uuid} values. */
+/**
+ * The ID of a notification. IDs sort by their string form, as PostgreSQL sorts {@code uuid} values.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public record NotificationId(UUID value) implements Comparable<NotificationId> {
 

@@ -9,7 +9,11 @@ import org.apiguardian.api.API;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** The events that order-service publishes. */
+/**
+ * The events that order-service publishes.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public sealed interface OrderEvent extends Event {
 

@@ -6,7 +6,11 @@ import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The ID of an order. IDs sort by their string form, as PostgreSQL sorts {@code uuid} values. */
+/**
+ * The ID of an order. IDs sort by their string form, as PostgreSQL sorts {@code uuid} values.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public record OrderId(UUID value) implements Comparable<OrderId> {
 

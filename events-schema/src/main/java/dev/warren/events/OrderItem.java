@@ -13,6 +13,7 @@ import org.joda.money.Money;
  * @param sku the shop's identifier of the product, 1 to 64 characters
  * @param quantity the number of units, from 1 to 10,000
  * @param taxRate for information only; it is not used to calculate prices or totals
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record OrderItem(String sku, int quantity, Money unitPrice, TaxRate taxRate) {

@@ -7,7 +7,11 @@ import java.util.UUID;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
 
-/** The events that payment-service publishes. */
+/**
+ * The events that payment-service publishes.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public sealed interface PaymentEvent extends Event
         permits PaymentEvent.PaymentCaptured, PaymentEvent.PaymentDeclined, PaymentEvent.PaymentRefunded, PaymentStep {

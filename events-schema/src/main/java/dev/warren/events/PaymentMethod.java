@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the payment provider's token for the payment method, in lowercase
  * @param exactToken the token in its original case, or null if it has no uppercase letters
  * @param returnUrl the page to which the customer returns after authenticating, or null for the shop's default
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record PaymentMethod(

@@ -6,7 +6,11 @@ import java.time.Instant;
 import org.apiguardian.api.API;
 import org.joda.money.Money;
 
-/** Payment events that report a pending payment, a manual, failed or cancelled refund, or a dispute. */
+/**
+ * Payment events that report a pending payment, a manual, failed or cancelled refund, or a dispute.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public sealed interface PaymentStep extends PaymentEvent {
 

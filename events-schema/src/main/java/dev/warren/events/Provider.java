@@ -11,6 +11,8 @@ import org.joda.money.Money;
 /**
  * The supported payment providers and the amounts that each accepts. An order is rejected if the provider could not
  * charge its total.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public enum Provider {

@@ -11,6 +11,7 @@ import org.apiguardian.api.API;
  * @param name the wire name, such as {@code user.lookup.v1}; also the routing key and the prefix of the schema files
  * @param question the record of the request body
  * @param answer the record of the reply body
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record RequestType<Q, A>(String name, Class<Q> question, Class<A> answer) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A tax rate as a fraction, at least 0 and less than 1, with at most four decimals. {@link #toString()} returns the
  * form that is used in JSON, such as {@code 0.19}. Equality includes the scale, so {@code 0.1} does not equal
  * {@code 0.10}.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record TaxRate(BigDecimal value) {

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when this release does not know an event type or its version. Retrying cannot help, so the consumer
  * dead-letters the message. Redrive it after deploying a release that supports the type, or discard it.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class UnknownEventTypeException extends RuntimeException {

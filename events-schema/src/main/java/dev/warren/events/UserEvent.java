@@ -8,7 +8,11 @@ import org.apiguardian.api.API;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
-/** The events that user-service publishes. */
+/**
+ * The events that user-service publishes.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public sealed interface UserEvent extends Event {
 

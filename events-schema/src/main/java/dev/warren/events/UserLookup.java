@@ -9,6 +9,7 @@ import org.joda.money.Money;
  * A request to user-service for a user's name, email address and credit.
  *
  * @param userId the user to look up
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record UserLookup(UserId userId) {

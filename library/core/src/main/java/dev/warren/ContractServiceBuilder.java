@@ -18,6 +18,8 @@ import org.apiguardian.api.API;
 /**
  * Starts a service whose events are described by a hand-written {@link Contract}, on an engine that a framework has
  * configured. Obtain it from {@link Warren#service(Participant, Contract, Messaging)}. Not thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class ContractServiceBuilder {

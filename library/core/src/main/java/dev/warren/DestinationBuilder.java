@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Warren does not declare the exchange. While the exchange is missing, or no queue is bound for the routing key, the
  * event waits in the outbox. It is delivered at least once, always with the same {@code message_id}.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class DestinationBuilder<E> {

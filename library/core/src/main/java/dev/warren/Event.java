@@ -13,6 +13,8 @@ import org.apiguardian.api.API;
  * Marks a class as an event and sets the name under which it is published and consumed. Messages carry this name instead
  * of the class name, so the class can be renamed and each service can declare its own copy. Any class that the JSON
  * mapper can write and read will do. For a class that you cannot annotate, use {@link WarrenBuilder#event}.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sets the options of {@link Event} for a class that cannot be annotated. See
  * {@link WarrenBuilder#event(Class, String, Consumer)}. Not thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class EventBuilder<E> {

@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * Converts events to JSON and back, for applications that do not use Jackson 2. Pass it to {@link WarrenBuilder#codec}.
  * Implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface EventCodec {

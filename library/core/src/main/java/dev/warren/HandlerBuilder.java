@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *         .concurrency(16)
  *         .nonTransactional((order, message) -> mail.send(order, message.id())))
  * }
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class HandlerBuilder<E> {

@@ -29,6 +29,8 @@ import org.apiguardian.api.API;
 /**
  * Inspects and releases {@linkplain Event#ordered() ordered} events that are held back because an earlier event with
  * the same subject has not been handled yet. All methods block on the database. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class HeldEvents {

@@ -10,6 +10,7 @@ import org.apiguardian.api.API;
  *
  * @param warren gives access to the service's dead letters, requests and health
  * @param commands submits inputs that do not come from events, for example from an HTTP request
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Saga<I, S>(Warren warren, Commands<I, S> commands) implements AutoCloseable {

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each action is written to the instance's {@linkplain SagaInstance#auditLog() audit log} in the same transaction.
  * It throws {@link NoSuchElementException} if there is no such instance, and {@link IllegalStateException} if it does
  * not apply to the instance's state.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Sagas {
@@ -72,7 +74,11 @@ public final class Sagas {
         this.parts = parts;
     }
 
-    /** Returns an instance that looks up the service on each call, so a framework can inject it before Warren starts. */
+    /**
+     * Returns an instance that looks up the service on each call, so a framework can inject it before Warren starts.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public static Sagas of(Supplier<Warren> running) {
         return new Sagas(() -> running.get().sagas().parts.get());

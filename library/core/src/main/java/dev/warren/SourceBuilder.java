@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Duplicates are detected by the {@code message_id} property, unless you choose another id. A message without the id
  * becomes a dead letter.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class SourceBuilder {

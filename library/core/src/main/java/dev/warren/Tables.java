@@ -14,6 +14,8 @@ import org.apiguardian.api.API;
 /**
  * Prints the SQL that creates the library's tables. Use it if services are not allowed to create tables in your
  * database: run {@code java -cp warren-messaging.jar dev.warren.Tables} and apply the output.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Tables {

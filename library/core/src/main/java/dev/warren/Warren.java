@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  *     return order;
  * });
  * }
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Warren implements AutoCloseable {
@@ -185,6 +187,7 @@ public final class Warren implements AutoCloseable {
      * Lets a framework report the end of the connection's current transaction. Call it before publishing.
      *
      * @return empty if the transaction is already being reported
+     * @hidden
      */
     @API(status = INTERNAL)
     public Optional<ReportedTransaction> reportCommit(Connection transaction) {
@@ -348,7 +351,11 @@ public final class Warren implements AutoCloseable {
         return engine.service().deadLetters();
     }
 
-    /** Returns what the console needs beyond the stable API. The first call starts to build its index. */
+    /**
+     * Returns what the console needs beyond the stable API. The first call starts to build its index.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public Operations operations() {
         return parts.operations();

@@ -56,6 +56,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
  * {@link #broker} are required. Not thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class WarrenBuilder {
@@ -442,6 +444,7 @@ public final class WarrenBuilder {
         return checkedCodec(new Jackson2Codec(json));
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public WarrenBuilder checkedCodec(CheckedCodec codec) {
         return codec(new JacksonCodec(codec));
@@ -453,13 +456,21 @@ public final class WarrenBuilder {
         return this;
     }
 
-    /** Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it. */
+    /**
+     * Adds a handler for each listener. Pass all of an application's listeners, because their names depend on it.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public void listeners(List<Listener> listeners) {
         new ListenerHandlers(this, service).addAll(listeners);
     }
 
-    /** Refuses the event classes that {@link #start()} would refuse. */
+    /**
+     * Refuses the event classes that {@link #start()} would refuse.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {
         service.requireReadableEvents();

@@ -14,7 +14,11 @@ import org.apiguardian.api.API;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The console's own HTTP server on the loopback interface; see {@link WarrenConsole#listen}. Thread-safe. */
+/**
+ * The console's own HTTP server on the loopback interface; see {@link WarrenConsole#listen}. Thread-safe.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public final class ConsoleServer implements AutoCloseable {
 

@@ -20,6 +20,8 @@ import org.apiguardian.api.API;
  *
  * <p>A user whom the application has authenticated needs a {@linkplain #roles role}. A request without a user is
  * answered only if it comes directly from this machine.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class WarrenConsole {
@@ -46,7 +48,11 @@ public final class WarrenConsole {
         return of(() -> warren);
     }
 
-    /** Returns a console that asks for the service at each request, because a framework may restart it. */
+    /**
+     * Returns a console that asks for the service at each request, because a framework may restart it.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public static WarrenConsole of(Supplier<Warren> warren) {
         return new WarrenConsole(new Api(warren), new Access(READ_ROLE, CHANGE_ROLE, false));
@@ -90,7 +96,11 @@ public final class WarrenConsole {
         return new JdkHandler(this, hasRole);
     }
 
-    /** Answers a request that an adapter has translated. Blocks on the database. */
+    /**
+     * Answers a request that an adapter has translated. Blocks on the database.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public ConsoleResponse handle(ConsoleRequest request) {
         try {
@@ -105,7 +115,11 @@ public final class WarrenConsole {
         }
     }
 
-    /** Checks the property {@code warren.console.path}. */
+    /**
+     * Checks the property {@code warren.console.path}.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public static String checkedPath(String path) {
         if (!path.matches("(/[\\w-]+)+")) {

@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * Submits commands to a {@link Decider}. A command is an input that does not come from an event, for example one from
  * an HTTP request. It can share a transaction with other inputs that arrive at the same time. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface Commands<I, S> {

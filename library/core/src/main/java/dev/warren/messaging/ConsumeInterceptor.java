@@ -9,6 +9,8 @@ import org.apiguardian.api.API;
  *
  * <p>It wraps the handler's transaction, so it also sees duplicates that the inbox then skips. For a handler with
  * batching it runs inside the batch's transaction instead. Implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

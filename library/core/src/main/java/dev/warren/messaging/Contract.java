@@ -28,6 +28,7 @@ import org.apiguardian.api.API;
  * @param privacy defines which events contain personal data, and which event erases it
  * @param aliases maps CloudEvents types of publishers that do not use Warren to event names; their messages need
  *     neither a UUID as id nor a sequence number
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Contract<E>(

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the immutable state of an aggregate; a state that {@code equals} the stored one is not written again
  * @param <I> the inputs, usually a sealed type: consumed events, commands, expired deadlines and results of effects
  * @param <F> the effects (calls to other systems), usually a sealed type, or {@link Void} if there are none
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface Decider<K extends Comparable<K>, S, I, F> {

@@ -11,6 +11,8 @@ import org.apiguardian.api.API;
 /**
  * The result of {@link Decider#decide}: {@linkplain #become change the state}, {@linkplain #ignore ignore the input} or
  * {@linkplain #reject reject it}. A decision is immutable data; Warren carries it out after the decider returns.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public sealed interface Decision<S, F> {

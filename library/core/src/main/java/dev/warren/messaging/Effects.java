@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * Performs the effects that a {@link Decider} requests: calls to systems outside the service's database, such as a
  * payment provider. Effects run concurrently, so implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface Effects<I, F> {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt 1 at first, and one more after each failure that counted as an attempt
  * @param causationId the id of the message whose handler published this one, or null
  * @param headers the application's headers as text, without those of Warren, CloudEvents, tracing and the broker
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record MessageMetadata(

@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The broker and the database do not have to be available at startup. The service connects in the background, and
  * {@link #health} reports what it is waiting for. Call {@code serve}, {@link #requests} and {@link #answer} during
  * startup, before other threads use this object.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Messaging implements AutoCloseable {
@@ -166,14 +168,22 @@ public final class Messaging implements AutoCloseable {
         return start(new Service<>(participant, contract, decider, states, Optional.of(effects)), null);
     }
 
-    /** Starts a service in the background. With an application, events go to its handlers first. */
+    /**
+     * Starts a service in the background. With an application, events go to its handlers first.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
         return engine.start(service, application);
     }
 
-    /** Starts a service that has handlers and no decider in the background. */
+    /**
+     * Starts a service that has handlers and no decider in the background.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public <E> void start(Participant participant, Contract<E> contract, Handlers.Application application) {
         engine.start(participant, contract, application);
@@ -219,6 +229,7 @@ public final class Messaging implements AutoCloseable {
         return engine.service().journal(start, prefetch, receiver);
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public Infrastructure infrastructure() {
         Dependencies it = engine.dependencies();
@@ -233,37 +244,51 @@ public final class Messaging implements AutoCloseable {
                 it.clock());
     }
 
+    /** @hidden */
     @ApiStatus.Internal
     public Engine engine() {
         return engine;
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public MessagingConfiguration configuration() {
         return engine.configuration();
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public Participant participant() {
         return engine.service().participant();
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public ProgressMonitor progress() {
         return engine.progress();
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public OpenDeliveries openDeliveries() {
         return engine.service().openDeliveries();
     }
 
-    /** Returns the running service, or empty before {@code serve} is called. */
+    /**
+     * Returns the running service, or empty before {@code serve} is called.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
     public Optional<ServiceRuntime<?, ?, ?, ?, ?>> runtime() {
         return engine.started().map(RunningService::runtime);
     }
 
-    /** The service's handlers; empty if it has a decider. */
+    /**
+     * The service's handlers; empty if it has a decider.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public Optional<Handlers> handlers() {
         return engine.started().flatMap(RunningService::handlers);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param happenedAt the time that the publisher gave the event, or null if it gave none
  * @param handledAt when this service handled or published the event
  * @param traceId the trace id, as 32 hexadecimal digits
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Occurrence<K>(

@@ -24,6 +24,7 @@ import org.apiguardian.api.API;
  * @param catchesUp whether it handles past events from the journal; see {@link #catchingUp}
  * @param queues the event types that are bound to each of its queues: {@link #queue()} and the handlers' queues
  * @param routes the exchanges and queues of event types that were declared on a builder; set by Warren
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Participant(

@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
  * @param erasedBy the type of the erasure event, in any version; if empty, nothing is erased
  * @param impersonal the types that contain no personal data; all other types, including unknown ones, are assumed to
  *     contain it
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Privacy(Optional<String> erasedBy, Set<String> impersonal) {

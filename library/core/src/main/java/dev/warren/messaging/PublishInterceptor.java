@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
  * the publishing thread, inside the publisher's transaction. At the start of a saga, it receives the saga's
  * data, and its headers go to all events and calls of that instance. It is not called for recurring events or for the events of
  * a {@link Decider}. Implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

@@ -14,6 +14,7 @@ import org.apiguardian.api.API;
  * @param event an event of the service's {@link Contract}
  * @param sequence the aggregate's version: 1 for its first event, and one more for each further event
  * @param at when the event happened, in whole milliseconds
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record PublishedEvent(Object event, long sequence, Instant at) {

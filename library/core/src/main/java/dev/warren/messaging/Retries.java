@@ -22,6 +22,8 @@ import org.apiguardian.api.API;
  * }
  *
  * <p>Handlers, sagas and deciders use the delays as given.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Retries {

@@ -5,7 +5,10 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
-/** @deprecated Pass a {@link Duration} to {@link Retries#times(int, Duration)} instead. */
+/**
+ * @deprecated Pass a {@link Duration} to {@link Retries#times(int, Duration)} instead.
+ * @since 0.1.0
+ */
 @Deprecated
 @API(status = STABLE)
 public enum Rung {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Warren calls these methods from one thread and manages the transaction, so do not commit or close the connection.
  * Each call covers a batch of aggregates; use one statement per table instead of one per row.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface States<K, S, I> {

@@ -31,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * @param <S> the state, which is stored as JSON
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class DeciderDefinition<S, I, F> {
 
-    /** The content of a definition, for the store. */
+    /**
+     * The content of a definition, for the store.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public record Model<S, I, F>(
             String name,
@@ -124,6 +129,7 @@ public final class DeciderDefinition<S, I, F> {
         return name;
     }
 
+    /** @hidden */
     @API(status = INTERNAL)
     public Model<S, I, F> model() {
         return new Model<>(

@@ -9,6 +9,7 @@ import org.apiguardian.api.API;
  *
  * @param <T> the saga's data
  * @param <E> an item
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Each<T, E>(T data, E item) {

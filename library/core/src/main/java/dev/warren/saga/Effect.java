@@ -10,6 +10,7 @@ import org.apiguardian.api.API;
  * {@linkplain #handledBy handler}, so the saga can be tested without that system.
  *
  * @param <Q> the request that the saga passes to the handler
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Effect<Q>(String name) {

@@ -16,6 +16,8 @@ import org.apiguardian.api.API;
  * <p>Throw {@link dev.warren.messaging.NonRetryableException} if the other system refused and nothing happened. The
  * step then fails immediately. After any other exception the outcome is unknown: the call is retried, and finally
  * compensated.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record EffectHandler(String name, Effect.Call<Object, Object> call) {
@@ -50,12 +52,17 @@ public record EffectHandler(String name, Effect.Call<Object, Object> call) {
         return new EffectHandler(name, new Limited(call, limits().withCircuitBreaker()));
     }
 
+    /** @hidden */
     @API(status = API.Status.INTERNAL)
     public Limits limits() {
         return call instanceof Limited it ? it.limits() : Limits.NONE;
     }
 
-    /** Returns a copy that runs a task before each call. */
+    /**
+     * Returns a copy that runs a task before each call.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public EffectHandler after(Runnable task) {
         Effect.Call<Object, Object> both = (request, idempotencyKey) -> {

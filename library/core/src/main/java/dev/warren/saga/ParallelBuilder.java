@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
-/** Collects steps that run at the same time; see {@link SagaDefinition#parallel}. Not thread-safe. */
+/**
+ * Collects steps that run at the same time; see {@link SagaDefinition#parallel}. Not thread-safe.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public final class ParallelBuilder<T> {
 

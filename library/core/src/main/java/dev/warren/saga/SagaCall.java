@@ -11,6 +11,7 @@ import org.apiguardian.api.API;
  * @param round 0 for the step's action; from 1 for its compensation, see {@link StepState#round()}
  * @param attempt counts from 1 in each round
  * @param timeout when the saga stops waiting for this attempt
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record SagaCall(

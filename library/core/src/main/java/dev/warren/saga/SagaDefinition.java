@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * arrives before its step is kept, and a success that arrives after the compensation is compensated again.
  *
  * @param <T> the saga's data, usually a record; it should be immutable, and is stored as JSON of up to 1 MiB
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class SagaDefinition<T> {
@@ -307,7 +308,10 @@ public final class SagaDefinition<T> {
         return model().mermaid();
     }
 
-    /** @throws IllegalArgumentException if the saga has no step, or refers to a step or event that it does not have */
+    /**
+     * @throws IllegalArgumentException if the saga has no step, or refers to a step or event that it does not have
+     * @hidden
+     */
     @API(status = INTERNAL)
     public SagaModel<T> model() {
         var model = unchecked();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param until when the last deadline that was followed expires, or null
  * @param endings how many reach each status; an active status means that they keep waiting
  * @param actions how often each event is published or effect is called, such as {@code publish ReleaseRoom}
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record SagaForecast(

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps the state of each step, in the order of the definition; empty for a hand-written decider
  * @param history oldest first; entries beyond the latest 32,000 characters are dropped
  * @param auditLog what operators did, oldest first
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record SagaInstance(

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the instance failed or was cancelled, or null
  * @param ended whether it has ended before, so that its final event was published
  * @param sequence the number of events that it has published
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record SagaState<T>(

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * only waits for an event, or only has a compensation. The functions must be pure, because Warren may call them more than once. Not thread-safe.
  *
  * @param <T> the saga's data
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class StepBuilder<T> {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     its call waits for a free place
  * @param reply the event or result that will complete the step; it arrived early, or its function has thrown
  * @param problem the reason of an early refusal, the last failure of the compensation, or the stack trace of a function
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record StepState(
@@ -72,19 +73,31 @@ public record StepState(
         return status == Status.PARKED && round == 0;
     }
 
-    /** Returns the number of the step's current request: the round of a compensation, or else 0 or less. */
+    /**
+     * Returns the number of the step's current request: the round of a compensation, or else 0 or less.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public int request() {
         return round > 0 ? round : -compensations;
     }
 
-    /** Returns whether the step has failed, or is or was to be compensated. */
+    /**
+     * Returns whether the step has failed, or is or was to be compensated.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public boolean isGivenUp() {
         return round > 0 || status == Status.FAILED || status == Status.TO_COMPENSATE;
     }
 
-    /** For a pivot: whether it may have taken effect, or the saga has passed it. */
+    /**
+     * For a pivot: whether it may have taken effect, or the saga has passed it.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public boolean isBeyondReturn() {
         return !isGivenUp() && (attempts > 0 || status == Status.COMPLETED || status == Status.SKIPPED);

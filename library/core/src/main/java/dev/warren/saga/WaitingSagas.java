@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param count how many wait, counted up to {@link #MOST_COUNTED}
  * @param since when the instance that has waited longest entered the step
  * @param nextDeadline the earliest deadline of the counted instances, or null if none has one
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record WaitingSagas(

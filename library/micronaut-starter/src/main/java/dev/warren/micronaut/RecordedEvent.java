@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param event the object that the application published
  * @param headers the application's headers, including those that {@code PublishInterceptor} beans added
  * @param due the time that was passed to {@link WarrenTemplate#publishAt}, or null if the event was not scheduled
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record RecordedEvent(

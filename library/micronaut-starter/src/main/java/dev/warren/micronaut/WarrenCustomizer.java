@@ -9,6 +9,8 @@ import org.apiguardian.api.API;
  * Customizes the {@link WarrenBuilder} of a Micronaut application. Declare it as a bean to list the events that the
  * application {@linkplain WarrenBuilder#publishes publishes}, and to configure what annotations and properties do not
  * cover, such as recurring events and request handlers.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

@@ -23,6 +23,8 @@ import org.apiguardian.api.API;
  *
  * <p>Listeners share one thread unless they set {@link #concurrency}. Durations use the format of
  * {@code application.properties}, such as {@code 500ms}, and can be property placeholders.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Executable(processOnStartup = true)

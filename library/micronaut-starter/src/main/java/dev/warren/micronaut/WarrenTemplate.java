@@ -17,6 +17,8 @@ import org.apiguardian.api.API;
  * Publishes events and starts sagas in the application's Micronaut transactions. Inject it as a bean. Thread-safe.
  *
  * <p>If {@code warren.enabled} is false, it records them for {@link WarrenTester} instead.
+ *
+ * @since 0.1.0
  */
 @Singleton
 @API(status = STABLE)

@@ -29,6 +29,8 @@ import org.apiguardian.api.API;
  * orders.place("book");
  * assertThat(warren.published(OrderPlaced.class)).extracting(OrderPlaced::item).containsExactly("book");
  * }
+ *
+ * @since 0.1.0
  */
 @Singleton
 @Requires(property = Backend.ENABLED, value = "false")

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It checks your invariants, that the decider can always end, and that it neither throws nor rejects a reply. For a
  * saga definition, use {@link SagaVerifier}. Not thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class DeciderVerifier<S, I, F> {

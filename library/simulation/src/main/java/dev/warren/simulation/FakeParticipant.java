@@ -22,6 +22,7 @@ import org.apiguardian.api.API;
  * }
  *
  * @param <P> its state, which must be immutable and implement {@code equals}, like an enum or a record
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class FakeParticipant<P> {

@@ -10,6 +10,7 @@ import org.apiguardian.api.API;
  * One way in which a {@link FakeParticipant} can react to a message: its new state and its replies. Immutable.
  *
  * @param <P> the participant's state
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Reaction<P> {

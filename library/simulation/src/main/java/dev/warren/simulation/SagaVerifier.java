@@ -45,6 +45,7 @@ import org.apiguardian.api.API;
  * {@link DeciderVerifier}. Not thread-safe.
  *
  * @param <T> the saga's data
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class SagaVerifier<T> {

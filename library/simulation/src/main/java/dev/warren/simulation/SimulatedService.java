@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the state of an aggregate
  * @param <I> the decider's input
  * @param <F> the decider's effect
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class SimulatedService<K extends Comparable<K>, S, I, F> {

@@ -42,6 +42,8 @@ import org.apiguardian.api.API;
  *
  * <p>The same seed reproduces the same run, unless the scenario uses other sources of randomness or time. Not
  * thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Simulation {

@@ -9,6 +9,7 @@ import org.apiguardian.api.API;
  * The state of a decider and of its participants at one moment, for the invariants of a {@link DeciderVerifier}.
  *
  * @param <S> the decider's state
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Snapshot<S> {

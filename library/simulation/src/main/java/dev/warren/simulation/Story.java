@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *         .when(new TimedOut(id))
  *         .expectEvents(new TripCancelled(id));
  * }
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Story<S, I, F> {

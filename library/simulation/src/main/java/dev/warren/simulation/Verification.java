@@ -14,6 +14,7 @@ import org.apiguardian.api.API;
  * @param statesAtBound in how many states a bound on faulty steps or deadlines excluded a move
  * @param bounds the limits of the search, as sentences
  * @param assumptions what the participants must guarantee for the result to hold
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Verification(

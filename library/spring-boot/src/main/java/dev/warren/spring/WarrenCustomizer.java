@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * Customizes the {@link WarrenBuilder} of a Spring Boot application. Declare it as a bean to configure what annotations
  * and properties do not cover, such as recurring events and request handlers.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

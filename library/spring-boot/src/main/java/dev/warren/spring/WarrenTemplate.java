@@ -20,6 +20,8 @@ import org.springframework.jdbc.UncategorizedSQLException;
  * database migrations, and before the web server. They stop after the web server has stopped.
  *
  * <p>In test slices and if {@code warren.enabled} is false, it records events for {@link WarrenTester} instead.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class WarrenTemplate implements SmartLifecycle {

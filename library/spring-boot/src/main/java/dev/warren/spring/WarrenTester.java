@@ -26,6 +26,8 @@ import org.springframework.util.ReflectionUtils;
  * orders.place("book");
  * assertThat(warren.published(OrderPlaced.class)).extracting(OrderPlaced::item).containsExactly("book");
  * }
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class WarrenTester {

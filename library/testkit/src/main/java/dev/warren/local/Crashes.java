@@ -12,6 +12,8 @@ import org.apiguardian.api.API;
 /**
  * Tests crash recovery. It runs a program from the test class path several times, and halts it, as {@code kill -9}
  * would, at a different point of publishing or handling each time.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Crashes {

@@ -20,6 +20,8 @@ import org.apiguardian.api.API;
  * ExactlyOnce.each(shop, "select id from orders")
  *         .resultsIn(dispatch, "select order_id from parcels", Duration.ofMinutes(1));
  * }
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class ExactlyOnce {

@@ -9,7 +9,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 
-/** @deprecated Use {@link WithBrokerAndDatabase}. */
+/**
+ * @deprecated Use {@link WithBrokerAndDatabase}.
+ * @since 0.1.0
+ */
 @Deprecated
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

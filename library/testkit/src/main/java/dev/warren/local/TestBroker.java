@@ -24,6 +24,7 @@ import org.testcontainers.utility.DockerImageName;
  * @param port the AMQP port
  * @param admin a client for the management API
  * @param endsWithUs whether this JVM started the broker, and therefore stops it on exit
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {

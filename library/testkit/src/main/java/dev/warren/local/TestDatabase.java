@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param user the application role, which can read and write the tables
  * @param owner the role that owns the database and creates the tables
  * @param password the password of both roles
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record TestDatabase(String name, String jdbcUrl, String user, String owner, String password) {

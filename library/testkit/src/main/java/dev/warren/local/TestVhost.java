@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * An isolated RabbitMQ virtual host on the shared {@link TestBroker}, created by {@link TestBroker#freshVhost}. It is
  * deleted when it is closed or the JVM exits. Instances are immutable.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record TestVhost(String name, TestBroker broker) implements AutoCloseable {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The servers are found or started on first use. After the test, connection pools are closed and virtual hosts are
  * deleted. Databases are deleted when the JVM exits.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

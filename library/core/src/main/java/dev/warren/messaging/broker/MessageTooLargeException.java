@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
  * which a decider produced it is parked as a dead letter without retries.
  *
  * <p>Retrying does not help. Store large data elsewhere and publish a reference to it.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class MessageTooLargeException extends RuntimeException {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullUnmarked;
  * SQL {@code NULL} is returned as null, or as 0 by {@link #number} and false by {@link #flag}. Not thread-safe.
  *
  * @param columns the underlying result set, for column types that have no method here
+ * @since 0.1.0
  */
 @NullUnmarked
 @API(status = STABLE)

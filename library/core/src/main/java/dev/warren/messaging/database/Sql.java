@@ -26,6 +26,8 @@ import org.postgresql.PGStatement;
  * <p>Values are bound to the {@code ?} placeholders in order. In addition to the JDBC types, a value can be an
  * {@link Instant}, an enum constant (bound as its name) or an {@linkplain Values array}. If a statement fails because
  * the server is read-only, the connection is closed, so that the pool replaces it after a failover.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Sql {

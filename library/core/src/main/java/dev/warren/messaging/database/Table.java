@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *         fixed("user_id", "uuid", Points::user),
  *         column("points", "bigint", Points::points));
  * }</pre>
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Table<T> {

@@ -10,6 +10,8 @@ import org.apiguardian.api.API;
  * Starts and commits the transactions in which events are handled. Implement it with the application's transaction
  * manager, so that handlers can use the same data access code as the rest of the application. For example, with Jdbi:
  * {@code work -> jdbi.useTransaction(handle -> work.in(handle.getConnection()))}. Implementations must be thread-safe.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

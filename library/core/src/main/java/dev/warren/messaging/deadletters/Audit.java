@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The types of the dead-letter audit log; see {@link DeadLetters#auditLog}. Each entry is written in the same
  * transaction as its action.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Audit {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param version increases with each change; an {@link Edit} must state the current version
  * @param body at most the first {@value DeadLetters#SHOWN} bytes of the body; empty in {@link DeadLetters#list}
  * @param bodySize the size of the stored body in bytes
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record DeadLetter(

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each action is committed together with its {@linkplain #auditLog audit log} entry. A redriven message is sent
  * through the outbox with its original id, so it survives a crash and the inbox still detects duplicates. Methods that
  * declare {@link SQLException} block on the database and throw it if the database is unavailable. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class DeadLetters implements AutoCloseable {
@@ -83,7 +85,9 @@ public final class DeadLetters implements AutoCloseable {
      * Called by Warren; applications use {@link dev.warren.Warren#deadLetters()}.
      *
      * @param relay sends messages after they are committed to the outbox; must not block
+     * @hidden
      */
+    @API(status = API.Status.INTERNAL)
     public DeadLetters(
             Participant participant,
             DataSource database,
@@ -104,12 +108,22 @@ public final class DeadLetters implements AutoCloseable {
         this.redrives = new Redrives(this, database, settings.redriveRate(), clock);
     }
 
-    /** Starts moving messages from the dead-letter queue to the table, in the background. Called by Warren. */
+    /**
+     * Starts moving messages from the dead-letter queue to the table, in the background. Called by Warren.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
     public void start(Link consuming) {
         start(consuming, () -> false);
     }
 
-    /** Like the other {@code start} method, but polls the database less often while {@code isIdle} returns true. */
+    /**
+     * Like the other {@code start} method, but polls the database less often while {@code isIdle} returns true.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
     public void start(Link consuming, BooleanSupplier isIdle) {
         var started = new Drain(consuming, participant.deadQueue(), this, isIdle);
         drain = started;
@@ -134,7 +148,11 @@ public final class DeadLetters implements AutoCloseable {
         });
     }
 
-    /** Moves a message that the broker cannot take from the outbox to the dead letters, whole. Called by Warren. */
+    /**
+     * Moves a message that the broker cannot take from the outbox to the dead letters, whole. Called by Warren.
+     *
+     * @hidden
+     */
     @API(status = INTERNAL)
     public static void park(
             Connection transaction, Participant service, Privacy privacy, UUID id, String reason, Instant now)

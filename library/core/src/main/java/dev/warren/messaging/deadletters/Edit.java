@@ -27,6 +27,7 @@ import org.apiguardian.api.API;
  *     JSON
  * @param headers the headers to set; a null value removes the header. The headers that record the original
  *     destination and a truncated body cannot be changed
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Edit(

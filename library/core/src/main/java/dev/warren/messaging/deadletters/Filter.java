@@ -11,6 +11,7 @@ import org.apiguardian.api.API;
  * @param status the required status
  * @param type the required event type, such as {@code order.placed.v1}
  * @param reason text that the failure reason must contain, ignoring case
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Filter(Optional<DeadLetter.Status> status, Optional<String> type, Optional<String> reason) {

@@ -28,6 +28,7 @@ import org.apiguardian.api.API;
  * @param failing the number that would fail again, by failure reason
  * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back,
  *     or because they are events that the broker refused
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Forecast(long matching, Map<String, Long> failing, long skipped) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param sent the number of messages sent so far
  * @param handled the number of messages that are known to have been handled
  * @param outcome a description of how the redrive ended, or null while it is running
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Redrive(

@@ -7,6 +7,8 @@ import org.apiguardian.api.API;
 /**
  * Signals that an action on a dead letter or a bulk redrive was refused. Nothing was changed. {@link #reason()}
  * identifies the cause.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class RefusedException extends RuntimeException {

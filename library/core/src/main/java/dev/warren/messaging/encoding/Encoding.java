@@ -11,6 +11,8 @@ import org.apiguardian.api.API;
  * <p>The {@code schema} argument is an event type, or a request type followed by {@code .question} or {@code .answer}.
  * If a body cannot be converted, throw an {@link IllegalArgumentException} whose message contains no values from the
  * body, because they may be personal data.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface Encoding {

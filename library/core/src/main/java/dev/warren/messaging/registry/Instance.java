@@ -15,6 +15,7 @@ import org.apiguardian.api.API;
  * @param routes URI templates of the paths that are specific to it, such as {@code /users/{id}}; paths that every
  *     service has are not listed
  * @param lastSeen when its latest heartbeat arrived, by the clock of the receiving instance
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Instance(

@@ -19,6 +19,7 @@ import org.apiguardian.api.API;
  * @param answers the request types that it handles
  * @param documents links to its API descriptions, under the keys {@code openapi} and {@code asyncapi}; each is a URL or
  *     a path on the gateway
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record Profile(

@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
  * <p>The list is kept in memory and can be out of date. Heartbeats are published every
  * {@code messaging.registry.interval} (default 5 seconds), and a crashed instance stays listed until
  * {@code messaging.registry.expiry} (default 15 seconds) has passed.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Registry implements AutoCloseable {
@@ -78,7 +80,12 @@ public final class Registry implements AutoCloseable {
     private volatile Supplier<Profile> profile = () -> Profile.UNKNOWN;
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
-    /** Called by Warren; applications use {@link dev.warren.Warren#registry()}. */
+    /**
+     * Called by Warren; applications use {@link dev.warren.Warren#registry()}.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
     public Registry(
             String service, Links links, RegistryConfiguration configuration, MeterRegistry meters, Clock clock) {
         this.service = service;
@@ -189,7 +196,11 @@ public final class Registry implements AutoCloseable {
         return view.instances(clock.instant());
     }
 
-    /** Returns why the broker refuses the registry to this instance, or empty if it does not. */
+    /**
+     * Returns why the broker refuses the registry to this instance, or empty if it does not.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public Optional<String> problem() {
         return queue.problem().or(beats::problem);

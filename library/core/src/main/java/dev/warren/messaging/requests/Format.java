@@ -10,7 +10,11 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The encoding of a request or reply body. The caller chooses it for each request. */
+/**
+ * The encoding of a request or reply body. The caller chooses it for each request.
+ *
+ * @since 0.1.0
+ */
 @API(status = STABLE)
 public enum Format {
     JSON("application/json"),

@@ -27,6 +27,8 @@ import org.apiguardian.api.API;
  * Serializes and deserializes request and reply bodies in each {@link Format}. All formats follow the same rules:
  * unknown fields are ignored, while duplicate fields, trailing data and more than 32 levels of nesting are rejected.
  * Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Formats {

@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
  * Handles one type of request. It is called on virtual threads, up to {@code messaging.requests.concurrency} (default
  * 4) at a time, so it must be thread-safe. If an instance crashes before it replies, the request can be delivered
  * again, so the handler should only read data.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

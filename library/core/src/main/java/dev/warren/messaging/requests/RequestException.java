@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signals that a request failed or received no reply. Warren does not retry requests: the caller either continues
  * without the reply or sends the request again. A {@link Handler} can throw it to send an error reply.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class RequestException extends RuntimeException {

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requests are neither stored nor retried. If the broker connection is lost, the reply queue is deleted, so all
  * requests that wait for a reply fail immediately.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Requests implements AutoCloseable {
@@ -60,7 +62,12 @@ public final class Requests implements AutoCloseable {
     /** Where requests are asked and answered, for as long as a connection lives. */
     private record Line(Channel channel, String queue, ReentrantLock publishing) {}
 
-    /** Called by Warren; applications use {@code Messaging.requests}. */
+    /**
+     * Called by Warren; applications use {@code Messaging.requests}.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
     public Requests(String service, Link link, Formats formats, RequestSettings settings, Tracing tracing) {
         this.link = link;
         this.formats = formats;
@@ -218,7 +225,11 @@ public final class Requests implements AutoCloseable {
         return line != null;
     }
 
-    /** Returns why the broker refuses the reply queue, or empty if it does not. */
+    /**
+     * Returns why the broker refuses the reply queue, or empty if it does not.
+     *
+     * @hidden
+     */
     @API(status = API.Status.INTERNAL)
     public Optional<String> problem() {
         return replyQueue.problem();

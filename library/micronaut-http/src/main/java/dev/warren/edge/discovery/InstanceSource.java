@@ -9,6 +9,8 @@ import org.apiguardian.api.API;
 /**
  * An additional source for service discovery. Declare a bean of this type to add instances that do not publish
  * heartbeats to the service registry, so that the gateway can route requests to them.
+ *
+ * @since 0.1.0
  */
 @FunctionalInterface
 @API(status = STABLE)

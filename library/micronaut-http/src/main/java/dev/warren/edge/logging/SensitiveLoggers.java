@@ -15,6 +15,8 @@ import org.slf4j.Marker;
  * A Logback filter that drops the {@code DEBUG} and {@code TRACE} output of libraries that handle requests, messages,
  * rows, emails or settings, whichever level is configured for them. That output contains tokens, passwords and personal
  * data, in too many forms to mask. The default {@code logback.xml} installs the filter. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class SensitiveLoggers extends TurboFilter {

@@ -13,6 +13,8 @@ import org.apiguardian.api.API;
  * Marks a top-level {@code @ConfigurationProperties} record whose values can change at runtime. Read the current values
  * through {@link LiveSettings}. Each component must have a default, and the constructor must validate it independently
  * of the other components. Values are logged, so the record must not contain secrets.
+ *
+ * @since 0.1.0
  */
 @Introspected
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,6 +8,8 @@ import org.apiguardian.api.API;
 /**
  * Provides the current values of {@link Live} records. Without the warren-settings module and its
  * {@code warren.settings.file} setting, the values never change.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public interface LiveSettings {

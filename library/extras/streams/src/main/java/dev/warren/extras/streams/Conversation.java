@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <I> the type of the parts received
  * @param <O> the type of the parts sent
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Conversation<I, O> implements AutoCloseable {

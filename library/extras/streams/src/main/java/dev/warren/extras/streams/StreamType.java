@@ -12,6 +12,7 @@ import org.apiguardian.api.API;
  * @param name the name of the request that opens the stream, for example {@code stock.counts.v1}
  * @param question the type of the parts that the caller sends
  * @param answer the type of the parts that the service sends
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public record StreamType<Q, A>(String name, Class<Q> question, Class<A> answer) {

@@ -45,6 +45,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All streams share one dedicated broker connection. If that connection is lost, every open stream fails and the
  * caller must open a new one. At most 1,000 streams can be open at a time. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Streams implements AutoCloseable {

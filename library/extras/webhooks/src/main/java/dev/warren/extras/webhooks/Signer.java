@@ -15,6 +15,8 @@ import org.apiguardian.api.API;
 /**
  * Signs webhooks as defined by the Standard Webhooks specification. With several secrets, each webhook carries one
  * signature per secret, which lets you rotate a secret without downtime. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class Signer {

@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * <p>If an unavailable receiver returns {@code Retry-After}, no requests are sent for that time, up to one hour. After
  * status 410, this object sends no more requests. Redirects are not followed. Bodies and the URL's path, which may
  * contain a token, are never logged. Thread-safe.
+ *
+ * @since 0.1.0
  */
 @API(status = STABLE)
 public final class WebhookEndpoint implements AutoCloseable {
