@@ -25,6 +25,10 @@ import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.data.connection.jdbc.advice.DelegatingDataSource;
 import io.micronaut.health.HealthStatus;
+import io.micronaut.inject.qualifiers.Qualifiers;
+import io.micronaut.management.health.indicator.HealthIndicator;
+import io.micronaut.management.health.indicator.HealthResult;
+import io.micronaut.management.health.indicator.annotation.Liveness;
 import io.micronaut.transaction.SynchronousTransactionManager;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionOperations;
@@ -333,6 +337,17 @@ class ListenersIT {
 
         assertThat(result.getName()).isEqualTo("warren");
         assertThat(result.getStatus()).isEqualTo(HealthStatus.UP);
+    }
+
+    @Test
+    void the_liveness_probe_has_a_component_for_warren() {
+        var probe = application.getBeansOfType(HealthIndicator.class, Qualifiers.byStereotype(Liveness.class));
+
+        assertThat(probe)
+                .map(it -> Mono.from(it.getResult()).block())
+                .filteredOn(it -> it.getName().equals("warrenLiveness"))
+                .singleElement()
+                .returns(HealthStatus.UP, HealthResult::getStatus);
     }
 
     @Test

@@ -25,5 +25,10 @@ class HealthConfiguration {
                         .build();
             };
         }
+
+        @Bean
+        HealthIndicator warrenLivenessHealthIndicator(WarrenTemplate template) {
+            return () -> (template.warren().isAlive() ? Health.up() : Health.down()).build();
+        }
     }
 }

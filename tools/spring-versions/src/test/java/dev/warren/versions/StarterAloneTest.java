@@ -55,7 +55,7 @@ class StarterAloneTest {
                 trustedBundle());
 
         application.handlesAnEvent();
-        assertThat(application.health()).startsWith("200").contains("\"warren\":{").doesNotContain("\"rabbit\"");
+        assertThat(application.health()).startsWith("200").contains("\"warren\":{", "\"warrenLiveness\":{\"status\":\"UP\"}").doesNotContain("\"rabbit\"");
         assertThat(context.getBeansOfType(Flyway.class)).isEmpty();
         assertThat(application.tables()).contains("messaging_schema_history").doesNotContain("flyway_schema_history");
     }

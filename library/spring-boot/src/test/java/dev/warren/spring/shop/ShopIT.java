@@ -144,6 +144,8 @@ class ShopIT {
                 .containsExactly("book");
         var health = application.getBean("warrenHealthIndicator", HealthIndicator.class);
         assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+        var liveness = application.getBean("warrenLivenessHealthIndicator", HealthIndicator.class);
+        assertThat(liveness.health().getStatus()).isEqualTo(Status.UP);
     }
 
     @Test
