@@ -133,6 +133,22 @@ class SupervisionIT {
     }
 
     @Test
+    void a_closed_service_leaves_no_thread_of_its_broker_connections() throws Exception {
+        Warren warren = workshop.start(Warren.service("kiosk")
+                .database(workshop.database)
+                .broker(workshop.vhost.amqpUri().toString())
+                .publishes(Note.class)
+                .on(Note.class, (note, it) -> Workshop.store(it, note.name())));
+        publish(warren, new Note("a"));
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("a"));
+        assertThat(threads()).contains("kiosk-consumes-0");
+
+        warren.close();
+
+        await().untilAsserted(() -> assertThat(threads()).noneMatch(it -> it.contains("kiosk")));
+    }
+
+    @Test
     void a_start_that_fails_halfway_is_reported_at_once() {
         var service = workshop.service().startupTimeout(Await.LIMIT).database(poolThatOn("startup", () -> {
             if (StackWalker.getInstance()

@@ -49,6 +49,9 @@ public final class Link implements AutoCloseable {
     /** Opens connections; a {@code ConnectionFactory} with its addresses and a name. */
     public interface Opener {
         Connection open(String name) throws IOException, TimeoutException;
+
+        /** Called when the link is closed. Its last connection may still be closing. */
+        default void release() {}
     }
 
     private final ProblemLog problems = new ProblemLog(log);
@@ -267,6 +270,7 @@ public final class Link implements AutoCloseable {
     public void close() {
         boolean isOpen = current().isPresent();
         closed.complete("closed");
+        opener.release();
         synchronized (this) {
             notifyAll();
         }

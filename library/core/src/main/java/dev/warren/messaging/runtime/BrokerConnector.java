@@ -52,16 +52,27 @@ final class BrokerConnector {
     public Link link(String name, boolean needsJournal) {
         String prefix = name.replace(' ', '-') + "-";
         var factory = Thread.ofPlatform().name(prefix, 0).daemon().factory();
-        var threads = new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory) {
+        var threads = new ThreadPoolExecutor(2, 2, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory) {
             @Override
             public void execute(Runnable task) {
                 super.execute(Supervisor.PROCESS.once(prefix, task));
             }
         };
-        return new Link(name, connection -> open(threads, connection, needsJournal));
+        return new Link(name, new Link.Opener() {
+            @Override
+            public Connection open(String connection) throws IOException, TimeoutException {
+                return connect(threads, connection, needsJournal);
+            }
+
+            /** Not a shutdown, which would reject the client's last notifications to its consumers. */
+            @Override
+            public void release() {
+                threads.allowCoreThreadTimeOut(true);
+            }
+        });
     }
 
-    private Connection open(ExecutorService threads, String name, boolean needsJournal)
+    private Connection connect(ExecutorService threads, String name, boolean needsJournal)
             throws IOException, TimeoutException {
         // In any order, so that the nodes of a cluster share the work, and one that is frozen does not come first each
         // time.
