@@ -13,7 +13,7 @@ import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.InstanceMeters;
-import dev.warren.messaging.runtime.Lifecycle.Phase;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -7,6 +7,7 @@ import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.store.Command;
@@ -95,7 +96,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         publisher.publish(
                 transaction,
                 from,
-                envelopes,
+                message -> envelopes.address(event.sequence(), message),
                 event,
                 host.started()
                         .flatMap(RunningService::handlers)

@@ -11,15 +11,17 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.outbox.CallersTransaction;
 import dev.warren.messaging.outbox.CommitWatcher;
+import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.Lifecycle;
-import dev.warren.messaging.runtime.Lifecycle.Phase;
 import dev.warren.messaging.runtime.RunningService;
+import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -67,7 +69,8 @@ final class ServiceParts {
         commits = new CommitWatcher(infrastructure.database(), relay);
         publisher = new Publisher(
                 messages,
-                service,
+                new Publisher.Declared(
+                        service.contract(), service.publishInterceptors, service.ordered(), Predecessors::name),
                 commits,
                 new CallersTransaction(
                         Schema.of(infrastructure.database()),

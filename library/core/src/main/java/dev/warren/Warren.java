@@ -11,6 +11,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
+import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
@@ -191,7 +192,7 @@ public final class Warren implements AutoCloseable {
      */
     @API(status = INTERNAL)
     public Optional<ReportedTransaction> reportCommit(Connection transaction) {
-        return publisher.reportCommit(transaction);
+        return publisher.reportCommit(transaction).map(ReportedTransaction::new);
     }
 
     /**

@@ -43,13 +43,14 @@ import dev.warren.messaging.outbox.Relay;
 import dev.warren.messaging.outbox.SweptOutbox;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
+import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.supervision.Supervisor;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,8 +70,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running service. It starts and stops the parts in order, and runs the decider and the sweep of the outbox on threads of
- * their own.
+ * The path of a service's messages: its consumers, its decider and its outbox. It passes these parts to the
+ * {@link Lifecycle}, which starts and stops them.
  */
 @API(status = INTERNAL)
 public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
@@ -93,6 +94,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     private final Participant participant;
     private final Resources resources;
+    private final Lifecycle lifecycle;
     private final Preparation preparation;
     private final TableOwner owner;
     private final Link consuming;
@@ -108,6 +110,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Thread sweeping;
     private final Optional<Thread> deciding;
     private final CountDownLatch stopping = new CountDownLatch(1);
+    private final CompletableFuture<Instant> stopDeadline = new CompletableFuture<>();
     private volatile boolean isOpen;
     private volatile @Nullable Throwable startFailure;
 
@@ -153,6 +156,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 service.contract(),
                 Optional.of(service),
                 new Resources(configuration, database, transactions, links, bindings, meters, machine),
+                new Lifecycle(),
                 consumedByPeer,
                 (deliveries, sagas) -> handlers);
     }
@@ -166,6 +170,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             Contract<E> contract,
             Optional<Service<E, K, S, I, F>> service,
             Resources resources,
+            Lifecycle lifecycle,
             Predicate<String> consumedByPeer,
             BiFunction<Deliveries, Route.Sagas, Optional<QueueConsumer>> handlers) {
         MessagingConfiguration configuration = resources.configuration();
@@ -173,6 +178,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         Database database = Database.of(resources.transactions());
         this.participant = participant;
         this.resources = resources;
+        this.lifecycle = lifecycle;
         owner = new TableOwner(participant, resources.database());
         preparation = new Preparation(new Migrations(resources.database(), configuration.migrations()));
         consuming = resources.links().consuming();
@@ -425,9 +431,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
      * @param prepared called once the tables are there
      */
     public void start(Waits.Task prepared) {
-        relay.start();
-        depths.start();
-        Waits.thread("startup", () -> run(prepared)).start();
+        lifecycle.start(Phase.RUNTIME, relay::start, relay::close);
+        lifecycle.start(Phase.RUNTIME, depths::start, depths::close);
+        lifecycle.start(Phase.STARTUP, Waits.thread("startup", () -> run(prepared))::start, stopping::countDown);
     }
 
     private void run(Waits.Task prepared) throws InterruptedException {
@@ -439,8 +445,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         startOnce(() -> {
             prepared.run();
             open();
-            sweeping.start();
-            deciding.ifPresent(Thread::start);
+            lifecycle.start(Phase.RUNTIME, sweeping::start, this::stopSweep);
+            lifecycle.add(Phase.RUNTIME, deliveries::close);
+            deciding.ifPresent(it -> lifecycle.start(Phase.RUNTIME, it::start, this::stopDecider));
             listen();
         });
     }
@@ -476,44 +483,58 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     /** From the queue, at once or as soon as the service has caught up with what was said before it came. */
     private void listen() {
         catchUp.ifPresentOrElse(
-                late -> Waits.thread("catch-up", () -> {
-                            if (late.run()) {
-                                startOnce(this::consume);
-                            }
-                        })
-                        .start(),
+                late -> {
+                    Thread reading = Waits.thread("catch-up", () -> {
+                        if (late.run()) {
+                            startOnce(this::consume);
+                        }
+                    });
+                    lifecycle.start(Phase.STARTUP, reading::start, late::stop);
+                },
                 this::consume);
     }
 
     private void consume() {
-        // The service's queue comes last, so that its notification finds the others started.
-        handlers.ifPresent(QueueConsumer::start);
-        listener.start(gate);
+        lifecycle.start(
+                Phase.RUNTIME,
+                () -> {
+                    // The service's queue comes last, so that its notification finds the others started.
+                    handlers.ifPresent(QueueConsumer::start);
+                    listener.start(gate);
+                },
+                listener::close);
     }
 
     /** Stops taking, finishes what was taken, publishes what was said, and leaves. Blocks for less than 18 seconds, usually for none. */
     public void stop() throws InterruptedException {
-        Clock clock = resources.machine().clock();
-        Instant until = clock.instant().plus(BATCHES_AT_STOP);
-        stopping.countDown();
-        catchUp.ifPresent(CatchUp::stop);
-        depths.close();
-        listener.close();
-        if (decider.isPresent()) {
-            decider.get().stop(EFFECTS_AT_STOP);
-            join(deciding.orElseThrow(), Duration.between(clock.instant(), until));
-        }
-        deliveries.close();
-        sweep.stop(until);
-        join(sweeping, Duration.between(clock.instant(), until));
-        relay.close();
+        lifecycle.stop();
+        // The released constructors take connections that the caller has started.
+        resources.links().publishing().close();
         consuming.close();
     }
 
-    /** Before the tables are ready, no thread has started. */
-    private static void join(Thread thread, Duration timeout) throws InterruptedException {
+    private void stopDecider() throws InterruptedException {
+        Instant until = stopDeadline();
+        decider.orElseThrow().stop(EFFECTS_AT_STOP);
+        join(deciding.orElseThrow(), until);
+    }
+
+    private void stopSweep() throws InterruptedException {
+        Instant until = stopDeadline();
+        sweep.stop(until);
+        join(sweeping, until);
+    }
+
+    /** The decider and the sweep share the time, which runs from the first call. */
+    private Instant stopDeadline() {
+        stopDeadline.complete(resources.machine().now().plus(BATCHES_AT_STOP));
+        return stopDeadline.join();
+    }
+
+    /** The thread has not started if the stop came first. */
+    private void join(Thread thread, Instant until) throws InterruptedException {
         if (thread.isAlive()) {
-            thread.join(timeout);
+            thread.join(Duration.between(resources.machine().now(), until));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.outbox.Cause;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of a handler for one event. */
 @API(status = INTERNAL)
-public final class Invocation {
+public final class Invocation implements Cause {
 
     private final Task task;
     private final @Nullable Connection transaction;
@@ -35,6 +36,7 @@ public final class Invocation {
         return task.event().sequence();
     }
 
+    @Override
     public UUID messageId() {
         return task.event().id();
     }
@@ -43,16 +45,19 @@ public final class Invocation {
         return task.metadata();
     }
 
+    @Override
     public SpanContext trace() {
         return task.span().getSpanContext();
     }
 
     /** Null for a non-transactional handler. */
+    @Override
     public @Nullable Connection transaction() {
         return transaction;
     }
 
     /** Notes a message that was stored in {@link #transaction}. It is relayed after the commit if its row exists then. */
+    @Override
     public void stored(Message message) {
         published.add(message);
     }

@@ -20,6 +20,7 @@ import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.requests.RequestSettings;
 import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retention.RetentionSettings;
+import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.messaging.topology.TopologySettings;
 import java.util.List;
 import java.util.Objects;

@@ -31,7 +31,8 @@ import dev.warren.messaging.requests.Answering;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.retry.UnknownTypes;
-import dev.warren.messaging.runtime.Lifecycle.Phase;
+import dev.warren.messaging.supervision.Lifecycle;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.topology.Declaration;
@@ -107,7 +108,7 @@ public final class RunningService {
                 configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
         var consumers = new AtomicReference<Consumers>();
         runtime = new ServiceRuntime<>(
-                participant, contract, decider, resources, this::isConsumedByPeer, (deliveries, sagas) -> {
+                participant, contract, decider, resources, lifecycle, this::isConsumedByPeer, (deliveries, sagas) -> {
                     var made = new Consumers(
                             deliveries.retryQueueWatch(links.consuming()),
                             Optional.ofNullable(application).map(it -> newHandlers(it, machine, deliveries, sagas)));
@@ -167,8 +168,10 @@ public final class RunningService {
     void start() {
         measure();
         registry.describe(this::profile);
-        lifecycle.add(Phase.RUNTIME, runtime.owner()::close);
-        lifecycle.start(Phase.RUNTIME, this::startRuntime, runtime::stop);
+        lifecycle.add(Phase.CONNECTIONS, runtime.owner()::close);
+        lifecycle.start(Phase.CONNECTIONS, links.consuming()::start, links.consuming()::close);
+        lifecycle.start(Phase.CONNECTIONS, links.publishing()::start, links.publishing()::close);
+        runtime.start(this::startOnTables);
         DatabaseClock clock = dependencies.clock();
         lifecycle.start(
                 Phase.MAINTENANCE,
@@ -179,12 +182,6 @@ public final class RunningService {
             var journalAge = new JournalAge(links.consuming(), clock, dependencies.meters());
             lifecycle.start(Phase.MONITORING, journalAge::start, journalAge::close);
         }
-    }
-
-    private void startRuntime() {
-        links.publishing().start();
-        links.consuming().start();
-        runtime.start(this::startOnTables);
     }
 
     /** The clock comes first, because nothing may be given up, claimed or cleaned before the time is known. */

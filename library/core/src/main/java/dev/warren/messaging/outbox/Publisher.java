@@ -1,4 +1,4 @@
-package dev.warren;
+package dev.warren.messaging.outbox;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
@@ -6,7 +6,6 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.PublishedEvent;
-import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
@@ -16,11 +15,6 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
-import dev.warren.messaging.handlers.Invocation;
-import dev.warren.messaging.ordering.Predecessors;
-import dev.warren.messaging.outbox.CallersTransaction;
-import dev.warren.messaging.outbox.CommitWatcher;
-import dev.warren.messaging.outbox.Outbox;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,14 +32,34 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the events of the application and its handlers in the outbox, in their transactions. Thread-safe. */
-final class Publisher {
+@ApiStatus.Internal
+public final class Publisher {
+
+    /** Adds the predecessors to the message of an ordered event, in its transaction. */
+    public interface Ordering {
+        Message name(Connection transaction, UUID subject, Message message, Instant now) throws SQLException;
+    }
+
+    /**
+     * What the service has declared about the events that it publishes.
+     *
+     * @param ordered the classes to which the ordering applies
+     */
+    public record Declared(
+            Contract<Object> contract,
+            List<PublishInterceptor> interceptors,
+            Set<Class<?>> ordered,
+            Ordering ordering) {}
 
     private final EventMessages<Object> messages;
     private final Set<Class<?>> ordered;
+    private final Ordering ordering;
     private final Contract<Object> contract;
     private final CommitWatcher commits;
     private final CallersTransaction checks;
@@ -59,23 +73,24 @@ final class Publisher {
     private final AtomicLong last = new AtomicLong();
 
     /** By identity, because a pool's proxies need not implement equals. */
-    private final Map<Connection, ReportedTransaction> reported = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<Connection, TransactionEvents> reported = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * @param claimAge at which the outbox's sweep takes what nobody has relayed
      * @param relay takes over what is committed; never blocks
      */
-    Publisher(
+    public Publisher(
             EventMessages<Object> messages,
-            Description service,
+            Declared service,
             CommitWatcher commits,
             CallersTransaction checks,
             Clock clock,
             Duration claimAge,
             Consumer<List<Message>> relay) {
-        this.interceptors = List.copyOf(service.publishInterceptors);
+        this.interceptors = List.copyOf(service.interceptors());
         this.messages = messages;
         this.ordered = service.ordered();
+        this.ordering = service.ordering();
         this.contract = service.contract();
         this.commits = commits;
         this.checks = checks;
@@ -86,26 +101,26 @@ final class Publisher {
     }
 
     /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
-    Optional<ReportedTransaction> reportCommit(Connection connection) {
-        var transaction = new ReportedTransaction(
+    public Optional<TransactionEvents> reportCommit(Connection connection) {
+        var transaction = new TransactionEvents(
                 schema.on(connection), relay, commits::relayIfCommitted, it -> reported.remove(connection, it));
         return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
     }
 
     /** Runs the work in a new transaction, and relays its events after the commit. */
-    <T> T transact(DataSource database, Sql.Work<T> work) throws SQLException {
-        record Done<R>(R result, Optional<ReportedTransaction> transaction) {}
+    public <T> T transact(DataSource database, Sql.Work<T> work) throws SQLException {
+        record Done<R>(R result, Optional<TransactionEvents> transaction) {}
         Done<T> done = Sql.transact(database, connection -> {
             var transaction = reportCommit(connection);
             try {
                 T result = work.in(connection);
-                transaction.ifPresent(ReportedTransaction::beforeCommit);
+                transaction.ifPresent(TransactionEvents::beforeCommit);
                 return new Done<>(result, transaction);
             } finally {
-                transaction.ifPresent(ReportedTransaction::close);
+                transaction.ifPresent(TransactionEvents::close);
             }
         });
-        done.transaction().ifPresent(ReportedTransaction::relay);
+        done.transaction().ifPresent(TransactionEvents::relay);
         return done.result();
     }
 
@@ -114,7 +129,7 @@ final class Publisher {
      *
      * @param cause the handler call that publishes it, if any
      */
-    void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
+    public void publish(Connection transaction, Object event, Map<String, String> headers, @Nullable Cause cause)
             throws SQLException {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         long sequence = last.updateAndGet(before -> Math.max(before + 1, micros(now)));
@@ -128,7 +143,7 @@ final class Publisher {
                 intercepted(event, headers));
         checks.write(transaction, it -> {
             var named = ordered.contains(event.getClass())
-                    ? Predecessors.name(schema.on(it), contract.subject().apply(event), message, now)
+                    ? ordering.name(schema.on(it), contract.subject().apply(event), message, now)
                     : message;
             store(it, named, said, cause);
             return named;
@@ -136,26 +151,25 @@ final class Publisher {
     }
 
     /** Stores an event of a saga's decision in the caller's transaction, as the engine would in its own. */
-    void publish(
+    public void publish(
             Connection transaction,
             EventScope scope,
-            Envelopes envelopes,
+            UnaryOperator<Message> address,
             PublishedEvent event,
-            @Nullable Invocation cause)
+            @Nullable Cause cause)
             throws SQLException {
-        var message = envelopes.address(
-                event.sequence(), messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)));
+        var message = address.apply(messages.writeInScope(scope.scope(), event, causation(cause), trace(cause)));
         MessageSize.check(message.properties(), message.body());
         store(transaction, message, event, cause);
     }
 
     @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
-    private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Invocation cause)
+    private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Cause cause)
             throws SQLException {
         var erased = messages.erased(message.properties().getType(), event.event());
         new Erasures(contract.privacy())
                 .erase(schema.on(transaction), erased.stream().toList(), event.at());
-        ReportedTransaction report = reported.get(Schema.unwrap(transaction));
+        TransactionEvents report = reported.get(Schema.unwrap(transaction));
         if (report != null) {
             report.insert(checks, message, event.at());
             FailPoint.BEFORE_CALLERS_COMMIT.reached();
@@ -171,8 +185,8 @@ final class Publisher {
     }
 
     /** As {@code publish}, for an event that goes out once it is due. Returns what {@link #cancel} takes. */
-    UUID publishAt(
-            Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Invocation cause)
+    public UUID publishAt(
+            Instant due, Connection transaction, Object event, Map<String, String> headers, @Nullable Cause cause)
             throws SQLException {
         var all = intercepted(event, headers);
         return checked(
@@ -180,15 +194,15 @@ final class Publisher {
     }
 
     /** Runs work on Warren's tables in the caller's transaction, unless that is read-only or on another database. */
-    <T> T checked(Connection transaction, Sql.Work<T> work) throws SQLException {
+    public <T> T checked(Connection transaction, Sql.Work<T> work) throws SQLException {
         return checks.checkAndWrite(transaction, work);
     }
 
-    private static @Nullable UUID causation(@Nullable Invocation cause) {
+    private static @Nullable UUID causation(@Nullable Cause cause) {
         return cause == null ? null : cause.messageId();
     }
 
-    private static SpanContext trace(@Nullable Invocation cause) {
+    private static SpanContext trace(@Nullable Cause cause) {
         return cause == null ? Traces.next(Traces.current()) : cause.trace();
     }
 
@@ -204,7 +218,7 @@ final class Publisher {
      *
      * @return what {@link #cancel} takes
      */
-    UUID storeUntil(
+    public UUID storeUntil(
             Instant due,
             Connection transaction,
             UUID id,
@@ -222,12 +236,12 @@ final class Publisher {
     }
 
     /** @throws IllegalArgumentException if the service does not publish the event */
-    String typeOf(Object event) {
+    public String typeOf(Object event) {
         return contract.type().apply(event);
     }
 
     /** Whether it was there and not due yet. */
-    boolean cancel(Connection transaction, UUID id) throws SQLException {
+    public boolean cancel(Connection transaction, UUID id) throws SQLException {
         return checked(transaction, it -> outbox.cancel(schema.on(it), id, clock.instant()));
     }
 

@@ -1,4 +1,4 @@
-package dev.warren.messaging.runtime;
+package dev.warren.messaging.supervision;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,8 +16,11 @@ public final class Lifecycle {
     /** A part may use those of earlier phases until it has stopped. */
     public enum Phase {
         METERS,
-        /** The broker connections, the outbox, the consumers and the decider. */
+        CONNECTIONS,
+        /** The outbox, the decider and the consumers. */
         RUNTIME,
+        /** What starts the parts of {@link #RUNTIME} once the tables exist. */
+        STARTUP,
         /** Dead letters, retry queues and retention. */
         MAINTENANCE,
         REQUESTS,

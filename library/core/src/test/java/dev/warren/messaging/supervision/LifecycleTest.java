@@ -1,9 +1,9 @@
-package dev.warren.messaging.runtime;
+package dev.warren.messaging.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.messaging.runtime.Lifecycle.Phase;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
