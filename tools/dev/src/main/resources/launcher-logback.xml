@@ -6,8 +6,6 @@
             <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
         </encoder>
     </appender>
-    <!-- The import of prices names a cell whose format is not supported. -->
-    <logger name="org.apache.poi.ss.format" level="error"/>
     <root level="warn">
         <appender-ref ref="STDERR"/>
     </root>

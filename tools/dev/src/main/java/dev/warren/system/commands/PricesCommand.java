@@ -61,7 +61,7 @@ public final class PricesCommand extends WritingCommand {
             @Parameters(
                             paramLabel = "FILE",
                             description =
-                                    "A CSV or .xlsx file with the columns sku, currency and amount, and optionally"
+                                    "A CSV or .xlsx file with the columns sku and amount, and optionally currency,"
                                             + " from and until.")
                     Path file,
             @Option(names = "--dry-run", description = "Print the parsed prices without importing them.") boolean dry,
@@ -78,9 +78,16 @@ public final class PricesCommand extends WritingCommand {
                             paramLabel = "NAME",
                             description = "Read this sheet of a workbook that has several with prices.")
                     @Nullable
-                    String sheet)
+                    String sheet,
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            description = "Currency of the amounts that have none, or an ambiguous sign such as $.")
+                    @Nullable
+                    String currency)
             throws IOException {
-        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, sheet, err()::println).contents(file);
+        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, sheet, currency, err()::println)
+                .contents(file);
         List<Price> prices = contents.prices();
         if (dry) {
             new PriceFile(zone).write(prices, out());

@@ -3,17 +3,14 @@ package dev.warren.system.prices;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Type;
 import java.math.BigDecimal;
-import java.text.Normalizer;
+import java.math.RoundingMode;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -23,7 +20,6 @@ import org.joda.money.Money;
  * currency's decimal places and the file's other amounts decide, and the amount is refused if they do not.
  */
 final class Amounts {
-    private static final Map<String, String> CODES = Map.of("€", "EUR", "£", "GBP");
     private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");
     private static final Pattern LAST_SEPARATOR = Pattern.compile("([.,])(\\d+)\\D*$");
     /** Groups have three digits, or two in India. */
@@ -33,14 +29,14 @@ final class Amounts {
     private static final Map<Character, Pattern> BY_DECIMAL_MARK = Map.of(
             '.', Pattern.compile(NUMBER.formatted(",", "\\.")), ',', Pattern.compile(NUMBER.formatted("\\.", ",")));
 
-    /** A formatted number always has a decimal point, whatever the language of the spreadsheet. */
-    private static final Pattern SHOWN =
-            Pattern.compile("(\\D*?)((?:\\d{1,3}(?:[, '’]\\d{2,3}){1,6}|\\d{0,18})(?:\\.\\d+)?(?<=\\d))(\\D*)");
+    /** A number between two units. A dash may stand for the decimals, as in 12,-, but is a minus anywhere else. */
+    private static final Pattern PARTS = Pattern.compile(
+            "(?<before>[^-–—−(\\d]*?)(?<number>[.,]?\\d(?:[\\d.,'’ ]*\\d)?)(?:[.,][-–—]{1,2})?(?<after>[^-–—−\\d]*)");
 
-    private static final Map<CurrencyUnit, Set<String>> NAMES = new ConcurrentHashMap<>();
+    /** Literal text in a format can put a separator where it is taken for another, as in 1.250 or Rs.50. */
+    private static final Pattern MISLEADING = Pattern.compile("[.,].*|\\d+[.,]\\d{3}");
 
-    /** @param currency a code in upper case */
-    record Written(Cell amount, String currency) {}
+    record Written(Cell amount, CurrencyUnit currency) {}
 
     private final Set<Character> decimalMarks = new HashSet<>();
     private final Set<Character> marksOfThreeDecimals = new HashSet<>();
@@ -52,7 +48,7 @@ final class Amounts {
                 char mark = last.group(1).charAt(0);
                 if (last.group(2).length() != 3) {
                     decimalMarks.add(mark);
-                } else if (hasThreeDecimals(it.currency())) {
+                } else if (it.currency().getDecimalPlaces() >= 3) {
                     decimalMarks.add(mark);
                     marksOfThreeDecimals.add(mark);
                 }
@@ -60,79 +56,82 @@ final class Amounts {
         }
     }
 
-    private static boolean hasThreeDecimals(String code) {
-        return CurrencyUnit.registeredCurrencies().stream()
-                .anyMatch(it -> it.getDecimalPlaces() >= 3 && it.getCode().equals(code));
+    /** @throws IllegalArgumentException if the cell shows no digit, whatever it stores */
+    static Cell requirePrice(Cell cell) {
+        if (cell.text().chars().noneMatch(Character::isDigit)) {
+            throw new IllegalArgumentException(
+                    "amount must be a price but shows %s. Enter the price, or delete the row. A free article must show 0."
+                            .formatted(cell.text().isEmpty() ? "nothing" : '"' + cell.plain() + '"'));
+        }
+        return cell;
     }
 
-    /** Returns the code for a currency's sign, or else the text in upper case. */
-    static String code(String currency) {
-        return CODES.getOrDefault(currency, currency.toUpperCase(Locale.ROOT));
+    /** Returns the texts before and after the number, which must stand for its currency. */
+    static List<String> units(Cell cell) {
+        Matcher parts = PARTS.matcher(cell.plain());
+        return parts.matches()
+                ? Stream.of(parts.group("before").strip(), parts.group("after").strip())
+                        .filter(it -> !CurrencySigns.normal(it).isEmpty())
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the likely value of a cell, or NaN. It serves to compare cells, and is never imported. */
+    static double estimate(Cell cell) {
+        if (cell.type() == Type.NUMBER) {
+            return Double.parseDouble(cell.stored());
+        }
+        Matcher parts = PARTS.matcher(cell.plain());
+        if (cell.type() != Type.TEXT || !parts.matches()) {
+            return Double.NaN;
+        }
+        return Double.parseDouble(parts.group("number")
+                .replaceAll("[.,](?!\\d\\d?$|\\d{4,}$)|['’ ]", "")
+                .replace(',', '.'));
     }
 
     /** @throws IllegalArgumentException if the amount is invalid or ambiguous */
-    Money money(Written written) {
-        if (!written.currency().matches("[A-Z]{3}")) {
+    Money money(Cell cell, CurrencyUnit currency) {
+        if (!units(cell).stream().allMatch(it -> CurrencySigns.canMean(it, currency))) {
             throw new IllegalArgumentException(
-                    "currency must be a code such as EUR but was \"%s\"".formatted(written.currency()));
+                    "amount must be in %s but is shown as \"%s\". Correct the cell, its format or the currency."
+                            .formatted(currency, cell.plain()));
         }
-        var currency = CurrencyUnit.of(written.currency());
-        String text = written.amount().plain();
-        String number = text.toUpperCase(Locale.ROOT)
-                .replace(currency.getCode(), "")
-                .replace(currency.getSymbol(Locale.US).replaceAll("[A-Z]", ""), "")
-                .strip();
-        Optional<BigDecimal> value;
-        if (written.amount().type() == Type.NUMBER) {
-            value = shownNumber(written.amount(), currency);
-        } else if (AMBIGUOUS.matcher(number).matches()) {
-            value = parse(number, decimalMark(number, currency));
-        } else {
-            value = parse(number, '.').or(() -> parse(number, ','));
+        boolean isNegative = cell.type() == Type.NUMBER && cell.stored().startsWith("-");
+        Matcher parts = PARTS.matcher(cell.plain());
+        Optional<BigDecimal> value = Optional.empty();
+        if (!isNegative && parts.matches()) {
+            String number = parts.group("number");
+            boolean followsLetter = parts.group("before").matches(".*\\p{L}");
+            value = cell.type() == Type.NUMBER
+                    ? formatted(number, followsLetter, new BigDecimal(cell.stored()))
+                    : typed(followsLetter ? number.replaceFirst("^\\.(?!\\d\\d?$)", "") : number, currency);
         }
         return Money.of(
                 currency,
-                value.filter(it -> it.scale() <= currency.getDecimalPlaces())
+                value.map(BigDecimal::stripTrailingZeros)
+                        .filter(it -> it.scale() <= currency.getDecimalPlaces())
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "amount must be an unambiguous number in %s with at most %s decimal places but was \"%s\""
-                                        .formatted(currency, currency.getDecimalPlaces(), text))));
+                                "amount must be an unambiguous number in %s, not negative and with at most %s decimal places, but was \"%s\""
+                                        .formatted(
+                                                currency,
+                                                currency.getDecimalPlaces(),
+                                                isNegative ? cell.stored() : cell.plain()))));
     }
 
-    /** Returns the number that a cell shows. Any text around it must be the currency. */
-    private static Optional<BigDecimal> shownNumber(Cell cell, CurrencyUnit currency) {
-        var stored = new BigDecimal(cell.stored());
-        Matcher parts = SHOWN.matcher(cell.plain());
-        if (stored.signum() <= 0 || !parts.matches()) {
-            return Optional.of(stored).filter(it -> it.signum() <= 0);
+    private Optional<BigDecimal> typed(String number, CurrencyUnit currency) {
+        return AMBIGUOUS.matcher(number).matches() ? parse(number, decimalMark(number, currency)) : parse(number);
+    }
+
+    /** A number that can mislead is accepted only in the sense that agrees with what its cell stores. */
+    private static Optional<BigDecimal> formatted(String number, boolean followsLetter, BigDecimal stored) {
+        if (!MISLEADING.matcher(number).matches()) {
+            return parse(number);
         }
-        String unit = (parts.group(1) + parts.group(3)).replaceAll("[.,]?[-–]|\\s", "");
-        if (!unit.isEmpty() && !isNameOf(unit, currency)) {
-            throw new IllegalArgumentException(
-                    "amount must be in %s but is shown as \"%s\". Correct the cell's format or the currency."
-                            .formatted(currency, cell.plain()));
-        }
-        return Optional.of(new BigDecimal(parts.group(2).replaceAll("[^\\d.]", "")).stripTrailingZeros());
-    }
-
-    private static boolean isNameOf(String unit, CurrencyUnit currency) {
-        return NAMES.computeIfAbsent(currency, Amounts::names).contains(withoutDots(unit));
-    }
-
-    private static Set<String> names(CurrencyUnit currency) {
-        return Stream.concat(
-                        Stream.of(currency.getCode(), currency.toCurrency().getDisplayName(Locale.US)),
-                        Locale.availableLocales()
-                                .filter(it ->
-                                        currency.getCountryCodes().contains(it.getCountry()) || it.equals(Locale.US))
-                                .map(currency::getSymbol))
-                .map(Amounts::withoutDots)
-                .collect(Collectors.toSet());
-    }
-
-    private static String withoutDots(String unit) {
-        return Normalizer.normalize(unit, Normalizer.Form.NFKC)
-                .replaceAll("[. ]", "")
-                .toUpperCase(Locale.ROOT);
+        return Stream.of(number, "0" + number, followsLetter ? number.replaceFirst("^\\.", "") : number)
+                .flatMap(it -> parse(it, '.').stream())
+                .filter(it -> it.equals(stored.setScale(it.scale(), RoundingMode.HALF_UP)))
+                .findFirst();
     }
 
     private char decimalMark(String number, CurrencyUnit currency) {
@@ -156,11 +155,14 @@ final class Amounts {
                         .formatted(number, used, places, currency));
     }
 
+    private static Optional<BigDecimal> parse(String number) {
+        return parse(number, '.').or(() -> parse(number, ','));
+    }
+
     private static Optional<BigDecimal> parse(String number, char mark) {
         return Optional.ofNullable(BY_DECIMAL_MARK.get(mark))
                 .filter(it -> it.matcher(number).matches())
                 .map(it -> new BigDecimal(
-                                number.replaceAll("[^\\d" + mark + "]", "").replace(mark, '.'))
-                        .stripTrailingZeros());
+                        number.replaceAll("[^\\d" + mark + "]", "").replace(mark, '.')));
     }
 }

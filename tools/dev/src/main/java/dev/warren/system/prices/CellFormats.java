@@ -7,100 +7,84 @@ import java.math.MathContext;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apache.poi.ss.format.CellFormat;
-import org.apache.poi.ss.usermodel.BuiltinFormats;
-import org.apache.poi.ss.usermodel.DateUtil;
+import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.CellType;
-import org.jspecify.annotations.Nullable;
 
-/** Converts the cells of a workbook to what a spreadsheet shows. */
-final class CellFormats {
+/** Converts the cells of a sheet to what a spreadsheet shows. */
+record CellFormats(XlsxParts workbook, SheetParts sheet) {
 
     /** Excel shows 15 digits. Any further digits in the file are binary rounding errors. */
     private static final MathContext SHOWN_DIGITS = new MathContext(15);
 
-    /** The ids of the built-in date formats in ECMA-376, including the East Asian ones. */
-    private static final Pattern DATE_FORMAT_ID = Pattern.compile("1[4-7]|22|2[7-9]|3[0-6]|5[0-8]");
-
     private static final Pattern SHOWS_TIME = Pattern.compile("(?i)h+\\W{0,3}m|h\\W*$|F400");
 
-    private static final Pattern CURRENCY = Pattern.compile("\\[\\$([^]\"-]*)[^]]*]");
-
-    private final boolean isCalculated;
-
-    /** @param isCalculated false if a program without a formula engine wrote the file; its results are placeholders */
-    CellFormats(boolean isCalculated) {
-        this.isCalculated = isCalculated;
-    }
-
-    /** @param textFormat null unless the cell has a format that {@link #changesText} */
-    Cell shown(org.dhatim.fastexcel.reader.Cell source, @Nullable String textFormat) {
-        if (source.getType() == CellType.FORMULA && (!isCalculated || source.getRawValue() == null)) {
+    Cell shown(org.dhatim.fastexcel.reader.Cell source) {
+        boolean isFormula = source.getFormula() != null;
+        String raw = source.getRawValue();
+        if (isFormula && (!workbook.isCalculated() || raw == null)) {
             return new Cell(Type.ERROR, "a formula without a saved result");
         }
         if (source.getType() == CellType.ERROR
-                || (source.getType() == CellType.FORMULA && source.getText().matches("#[A-Z/0]+[!?]?"))) {
-            return new Cell(Type.ERROR, "the error " + source.getRawValue());
+                || (isFormula && (source.getValue() == null ? !raw.isEmpty() : raw.matches("#[A-Z/0]+[!?]?")))) {
+            return new Cell(Type.ERROR, "the error " + raw);
         }
-        int id = Objects.requireNonNullElse(source.getDataFormatId(), 0);
-        String format = Objects.requireNonNullElse(
-                source.getDataFormatString(),
-                Objects.requireNonNullElse(BuiltinFormats.getBuiltinFormat(id), "General"));
         if (source.getValue() instanceof BigDecimal) {
-            return DATE_FORMAT_ID.matcher(String.valueOf(id)).matches() || DateUtil.isADateFormat(id, format)
-                    ? date(source.asDate(), format)
-                    : number(Double.parseDouble(source.getRawValue()), format);
+            return number(source, workbook.styles().format(source.getDataFormatId()));
         }
-        String text = source.getText();
-        return textFormat == null || text.isBlank()
-                ? Cell.text(text)
-                : formatted(text, textFormat).map(Cell::text).orElseGet(() -> unsupported(textFormat));
+        String text =
+                source.getValue() instanceof Boolean ? source.getText().toUpperCase(Locale.ROOT) : source.getText();
+        FormatCode format = sheet.textFormats().get(source.getAddress().toString());
+        if (format == null || text.isBlank()) {
+            return Cell.text(text);
+        }
+        return format.text()
+                .show(text)
+                .map(Cell::text)
+                .map(it -> it.equals(Cell.EMPTY) ? hidden(text, format) : it)
+                .orElseGet(() -> unsupported(format));
     }
 
-    /** It is an error only in a column that is read. */
-    private static Cell unsupported(String format) {
-        return new Cell(Type.ERROR, "a cell with the unsupported format " + format);
+    private Cell number(org.dhatim.fastexcel.reader.Cell source, FormatCode format) {
+        var number = new BigDecimal(Double.parseDouble(source.getRawValue()), SHOWN_DIGITS).stripTrailingZeros();
+        if (sheet.hasOtherConditionalFormat(source.getAddress(), format)) {
+            return new Cell(Type.ERROR, "a cell whose number format depends on conditional formatting");
+        }
+        if (number.signum() == 0 && sheet.hidesZeros()) {
+            return Cell.EMPTY;
+        }
+        Optional<FormatSection> section = format.section(number);
+        if (section.filter(FormatSection::isDate).isPresent()) {
+            return date(source.asDate(), format.code());
+        }
+        return section.flatMap(it -> it.show(number.abs()))
+                .map(it -> Cell.text(it).text())
+                .map(it -> it.isEmpty() && number.signum() != 0
+                        ? hidden(number.toPlainString(), format)
+                        : new Cell(Type.NUMBER, it, number.toPlainString(), isSum(source)))
+                .orElseGet(() -> unsupported(format));
     }
 
-    static boolean changesText(String format) {
-        return format.lastIndexOf('@') > format.lastIndexOf(';')
-                && !formatted("text", format).map(String::strip).equals(Optional.of("text"));
+    private static boolean isSum(org.dhatim.fastexcel.reader.Cell source) {
+        String column = "\\$?" + CellAddress.convertNumToColString(source.getColumnIndex()) + "\\$?\\d+";
+        return source.getFormula() != null
+                && source.getFormula().matches("(?is).*\\b(SUBTOTAL\\(|SUM\\(%1$s:%1$s\\)).*".formatted(column));
+    }
+
+    /** Like every error, it matters only in a column that is read. */
+    private static Cell unsupported(FormatCode format) {
+        return new Cell(Type.ERROR, "a cell with the unsupported format " + format.code());
+    }
+
+    /** Only a hidden zero counts as an empty cell, because it is what a formula finds in an empty cell. */
+    private static Cell hidden(String value, FormatCode format) {
+        return new Cell(Type.ERROR, "%s, which the format %s hides".formatted(value, format.code()));
     }
 
     private static Cell date(LocalDateTime stored, String format) {
         var shown = SHOWS_TIME.matcher(format).find() ? ChronoUnit.SECONDS : ChronoUnit.DAYS;
         LocalDateTime time = stored.plus(500, ChronoUnit.MILLIS).truncatedTo(shown);
         return new Cell(Type.DATE, time.toString().replaceFirst("T00:00$", ""));
-    }
-
-    private static Cell number(double value, String format) {
-        String digits = new BigDecimal(value, SHOWN_DIGITS).stripTrailingZeros().toPlainString();
-        // Without a format, what is shown depends on the width of the column.
-        if (format.equalsIgnoreCase("General") || (format.contains("@") && !format.contains(";"))) {
-            return new Cell(Type.NUMBER, digits);
-        }
-        // The formatter does not know General beside other text.
-        Optional<String> shown = format.contains("General")
-                ? formatted(digits, format.split(";", 2)[0].replace("General", "@"))
-                : formatted(value, format);
-        return shown.map(it -> new Cell(Type.NUMBER, Cell.text(it).text(), digits))
-                .orElseGet(() -> unsupported(format));
-    }
-
-    /** The formatter knows only some forms of a currency, so each becomes quoted text. */
-    private static Optional<String> formatted(Object value, String format) {
-        // It formats a text only by the fourth section.
-        String sections = value instanceof String ? "0;0;0;" + format.substring(format.lastIndexOf(';') + 1) : format;
-        try {
-            var formatter =
-                    CellFormat.getInstance(Locale.US, CURRENCY.matcher(sections).replaceAll("\"$1\""));
-            return Optional.of(formatter.apply(value).text);
-        } catch (RuntimeException unsupported) {
-            // The formatter accepts a format that it cannot parse, and then fails with exceptions of several types.
-            return Optional.empty();
-        }
     }
 }

@@ -16,13 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.poi.ss.util.CellReference;
+import org.dhatim.fastexcel.reader.CellAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns the columns of a table to the values of a price, and accounts for all other columns. */
 final class Columns {
     private static final Pattern WRONG_SEPARATOR =
             Pattern.compile("[,;|\\t] ?[A-Z]{3} ?[,;|\\t]|[;|\\t]\\d|^[^ ,]+,\\d");
+    private static final Pattern NO_VALUE = Pattern.compile("[-–— \\p{Sc}]*");
 
     private final Table table;
     private final List<String> confirmed;
@@ -41,9 +42,6 @@ final class Columns {
         }
         currencyOfHeading = heading(require(Field.AMOUNT)).currency();
         require(Field.SKU);
-        if (currencyOfHeading.isEmpty()) {
-            require(Field.CURRENCY);
-        }
     }
 
     private void assign(Field field) throws IOException {
@@ -75,10 +73,9 @@ final class Columns {
         return row.cell(indexes.getOrDefault(field, -1));
     }
 
-    /** Returns the currency of a row, which the heading of the amounts provides if the row has none. */
-    String currency(Row row) {
-        String own = cell(row, Field.CURRENCY).plain();
-        return own.isEmpty() ? currencyOfHeading : Amounts.code(own);
+    /** Returns the code or sign in the heading of the amounts, or an empty text. */
+    String currencyOfHeading() {
+        return currencyOfHeading;
     }
 
     /** Returns whether a row is a heading, a note or a repeated header, and so cannot hold a price. */
@@ -95,8 +92,10 @@ final class Columns {
                 && cell(row, Field.AMOUNT).type() != Type.NUMBER
                 && !filled.getFirst().text().matches("[-\\d.,'’\\p{Z}\\p{Sc}]+")
                 && !WRONG_SEPARATOR.matcher(filled.getFirst().text()).find();
+        // Formulas that were copied further down than the articles show dashes.
         return isOneText
-                || Stream.of(Field.values()).allMatch(it -> cell(row, it).equals(Cell.EMPTY));
+                || Stream.of(Field.SKU, Field.AMOUNT, Field.FROM, Field.UNTIL)
+                        .allMatch(it -> NO_VALUE.matcher(cell(row, it).plain()).matches());
     }
 
     /** Reads one value of a row, and names the cell of a worksheet in any error. */
@@ -110,28 +109,23 @@ final class Columns {
             return reader.apply(cell);
         } catch (IllegalArgumentException e) {
             throw table.isWorksheet() && indexes.containsKey(field)
-                    ? new IllegalArgumentException("%s (cell %s)".formatted(e.getMessage(), address(row, field)), e)
+                    ? new IllegalArgumentException("%s (%s)".formatted(e.getMessage(), position(row, field)), e)
                     : e;
         }
     }
 
-    String address(Row row, Field field) {
-        return CellReference.convertNumToColString(indexes.getOrDefault(field, 0)) + row.number();
-    }
-
-    /** @throws IllegalArgumentException if the row contradicts the header */
-    String checkedCurrency(Row row) {
-        if (!currencyOfHeading.isEmpty() && !currency(row).equals(currencyOfHeading)) {
-            throw new IllegalArgumentException("currency must be %s, as in the heading of the amounts, but was \"%s\""
-                    .formatted(currencyOfHeading, currency(row)));
-        }
-        return currency(row);
+    /** Returns the address of a cell in a worksheet, or else the number of its line. */
+    String position(Row row, Field field) {
+        return (table.isWorksheet()
+                        ? "cell " + CellAddress.convertNumToColString(indexes.getOrDefault(field, 0))
+                        : "line ")
+                + row.number();
     }
 
     /**
      * Reports the columns that are read under a synonym and those that are ignored.
      *
-     * @return an error for each ignored column that looks like dates or prices and is not confirmed
+     * @return an error for each ignored column that looks like a value of a price and is not confirmed
      */
     List<String> review(Consumer<String> notes) {
         indexes.forEach((field, index) -> {
@@ -156,19 +150,22 @@ final class Columns {
                                         .count()
                                 > 1)
                 .toList();
+        boolean lacksCurrency = !indexes.containsKey(Field.CURRENCY)
+                && CurrencySigns.identify(currencyOfHeading).isEmpty();
         var errors = new ArrayList<String>();
         for (int column : ignored) {
             if (!isConfirmed(column)) {
-                Resemblance.of(heading(column), column, rows)
+                Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT))
+                        .or(() -> Resemblance.toCurrencies(column, rows).filter(it -> lacksCurrency))
                         .map(it ->
                                 ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
                                                 + " To import it, rename it to %5$s. To ignore it, add --ignore-column '%6$s'.")
                                         .formatted(
                                                 name(column),
-                                                it.isDate() ? "dates" : "prices",
+                                                it.kind().plural,
                                                 it.row().number(),
                                                 it.row().cell(column).text(),
-                                                it.isDate() ? "from or until" : "amount, in place of the other column",
+                                                it.kind().heading,
                                                 name(column).replace("'", "'\\''")))
                         .ifPresent(errors::add);
             }

@@ -6,16 +6,16 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.joda.money.CurrencyUnit;
 
 /**
  * The heading of a column, which is recognized regardless of case, accents and punctuation.
  *
  * @param letters the heading in lower-case ASCII letters, without its currency
- * @param currency the currency in a heading such as "Price (EUR)"; otherwise empty
+ * @param currency the code or sign in a heading such as "Price (EUR)" or "Price in $"; otherwise empty
  */
 record Heading(String letters, String currency) {
-    private static final Pattern CURRENCY = Pattern.compile("(?i)(?:(?: in)?[ (\\[_]+([a-z]{3})|([€£]))[)\\]\" ]*$");
+    private static final Pattern WORD = Pattern.compile(
+            "(?:(?<!\\p{L})(?i:in|en)[ _]+)?((?<!\\p{L})(?:[A-Z]{0,2}\\p{Sc}|\\p{L}{1,4}(?!\\p{L}))|\\p{Sc})");
 
     /**
      * The values of a price. "Sale price" and "Net price" are not amounts on purpose: the first depends on other
@@ -30,7 +30,7 @@ record Heading(String letters, String currency) {
         AMOUNT(
                 "amount|price|unitprice",
                 "(regular|list|retail|selling|gross|variant|item)price|price(perunit|gross|(incl?|including)(tax|vat))"
-                        + "|(brutto|einzel|verkaufs|stue?ck)?preis|betrag|prix(unitaire)?(ttc)?|montant"
+                        + "|(brutto|einzel|verkaufs|stue?ck)?preis(brutto|inklmwst)?|betrag|prix(unitaire)?(ttc)?|montant"
                         + "|precio(unitario)?|importe|prezzo|prijs"),
         FROM(
                 "from|start",
@@ -59,14 +59,19 @@ record Heading(String letters, String currency) {
     }
 
     static Heading of(String text) {
-        Matcher suffix = CURRENCY.matcher(text);
-        if (suffix.find()) {
-            String code = Amounts.code(suffix.group(1) == null ? suffix.group(2) : suffix.group(1));
-            var priced = new Heading(letters(text.substring(0, suffix.start())), code);
-            if (priced.names(Field.AMOUNT)
-                    && CurrencyUnit.registeredCurrencies().stream()
-                            .anyMatch(it -> it.getCode().equals(code))) {
-                return priced;
+        for (Matcher word = WORD.matcher(text); text.length() < 200 && word.find(); ) {
+            String sign = word.group(1);
+            // Many codes are also words, so "Top price" and "TOP PRICE" name no currency, but "TOP price" does.
+            boolean isAdjective = word.start() == 0
+                    && sign.matches("[A-Za-z]{3}")
+                    && (!sign.equals(CurrencySigns.normal(sign)) || text.equals(text.toUpperCase(Locale.ROOT)));
+            if (!isAdjective && CurrencySigns.isSign(sign)) {
+                var priced = new Heading(
+                        letters(text.substring(0, word.start()) + text.substring(word.end())),
+                        sign.length() == 3 ? CurrencySigns.normal(sign) : sign);
+                if (priced.names(Field.AMOUNT)) {
+                    return priced;
+                }
             }
         }
         return new Heading(letters(text), "");
@@ -78,13 +83,12 @@ record Heading(String letters, String currency) {
                 .replaceAll("[^a-z]", "");
     }
 
-    /** Returns whether these cells name everything that a price requires. */
+    /** Returns whether these cells name a SKU and an amount. The currency can be in the amounts or an option. */
     static boolean isHeader(List<String> cells) {
         List<Heading> headings =
                 cells.stream().filter(it -> it.length() < 200).map(Heading::of).toList();
         return Stream.of(Field.SKU, Field.AMOUNT)
-                        .allMatch(field -> headings.stream().anyMatch(it -> it.names(field)))
-                && headings.stream().anyMatch(it -> it.names(Field.CURRENCY) || !it.currency.isEmpty());
+                .allMatch(field -> headings.stream().anyMatch(it -> it.names(field)));
     }
 
     boolean names(Field field) {

@@ -3,18 +3,34 @@ package dev.warren.system.prices;
 import dev.warren.system.prices.Heading.Field;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
+import dev.warren.system.prices.Table.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.joda.money.CurrencyUnit;
 
 /**
- * Evidence that a column contains dates or prices. One cell suffices, because a sale often covers few articles.
+ * Evidence that a column contains dates, prices or currencies. One cell suffices, because a sale often covers few articles.
  *
  * @param row the first row with such a value
  */
-record Resemblance(boolean isDate, Row row) {
+record Resemblance(Kind kind, Row row) {
+    enum Kind {
+        DATES("dates", "from or until"),
+        PRICES("prices", "amount, in place of the other column"),
+        CURRENCIES("currencies", "currency");
+
+        final String plural;
+        final String heading;
+
+        Kind(String plural, String heading) {
+            this.plural = plural;
+            this.heading = heading;
+        }
+    }
+
     /** The beginnings of month names in the languages whose headings are recognized. */
     static final String MONTH = "(?:jan|ene|gen|f[eé][bv]|m[aä]r|mrt|a[pbv]r|ma[yig]|mei|ju[nli]|giu|lug|aug|ago|ao[uû]"
             + "|se[pt]|o[ckt]t|nov|d[eéi][cz])";
@@ -31,46 +47,91 @@ record Resemblance(boolean isDate, Row row) {
     /** A spreadsheet's day number or a Unix time, from 2020 to about 2050. */
     private static final Pattern DATE_AS_NUMBER = Pattern.compile("(4[4-9]|5[0-4])\\d{3}|(1[6-9]|2[0-4])\\d{8}(000)?");
 
-    private static final Pattern DATE_HEADING =
-            Pattern.compile("dat(e|um)|valid|effective|expir|start|until|gue?ltig|(from|to|end|ends)$");
+    private static final Pattern DATE_HEADING = Pattern.compile("dat(e|um)|valid|effective|expir|start|until|gue?ltig");
+    /** These must be whole words: "Netto" and "Blend" name no date. */
+    private static final Pattern DATE_WORD =
+            Pattern.compile("((?<!\\p{L})(?i:from|to|ends?)|(?<=\\p{Ll})(From|To|Ends?))\\P{L}*$");
+
     private static final String UNIT = CurrencyUnit.registeredCurrencies().stream()
             .map(CurrencyUnit::getCode)
             .collect(Collectors.joining("|", "(?:[A-Z]{0,2}\\p{Sc}|円|zł|kr|Kč|", ")"));
-    private static final Pattern PRICE = Pattern.compile(
-            "-?[\\d.,'’ ]*\\d[.,](\\d{1,4}|-)|%1$s ?-?\\d[\\d.,'’ ]*|-?\\d[\\d.,'’ -]*%1$s".formatted(UNIT));
+    private static final Pattern MONEY =
+            Pattern.compile("-?[\\d.,'’ ]*\\d[.,]-|%1$s ?-?\\d[\\d.,'’ ]*|-?\\d[\\d.,'’ -]*%1$s".formatted(UNIT));
+    private static final Pattern DECIMAL = Pattern.compile("[\\d.,'’ ]*\\d[.,]\\d{1,4}");
     private static final Pattern PRICE_HEADING = Pattern.compile(
-            "price|preis|prix|precio|prezzo|prijs|amount|cost|sale|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp");
+            "price|preis|prix|precio|prezzo|prijs|cost|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp");
+    /** These name a price only without a measure, unlike "Amount in stock" or "Sales rank". */
+    private static final Pattern VAGUE_PRICE_HEADING = Pattern.compile("amount|sale");
 
     private static final Pattern MEASURE_HEADING = Pattern.compile(
             "weight|gewicht|poids|^peso|^(kg|g|lbs?|oz|cm|mm|ml)$|length|width|height|depth|l[ae]e?nge|breite|hoe?he|longueur|largeur|hauteur"
-                    + "|volume|inhalt|size|gro?e?sse|taille|stock|bestand|quantit|qty|menge|rating|alcohol|^(ean|gtin|upc|isbn|barcode)"
+                    + "|volume|inhalt|size|gro?e?sse|taille|stock|bestand|quantit|qty|menge|rating|rank|alcohol|diamet|durchmesser|thickness|radius|power|leistung|voltage|capacity|units|pack|^(ean|gtin|upc|isbn|barcode)"
                     + "|^(vat|tax|mwst|ust|tva|iva|btw)(rate|satz)?$");
 
-    static Optional<Resemblance> of(Heading heading, int column, List<Row> rows) {
+    private static final Pattern UNIT_OF_MEASURE = Pattern.compile(
+            "(?iu)(?:[(\\[]|\\bin )(?:[km]?g|[mck]?m[²³23]?|[mcd]?l|k?wh?|v|m?ah?|bar|°[cf]|%|in|oz|lbs?|[kmg]?hz|[gtm]b|h|min|lm)[)\\]]?$");
+
+    /** @param amount returns the cell with the price of a row */
+    static Optional<Resemblance> of(String name, int column, List<Row> rows, Function<Row, Cell> amount) {
         List<Row> filled = rows.stream()
                 .filter(it -> it.cell(column).plain().chars().anyMatch(Character::isDigit))
                 .filter(it -> it.cell(column).text().length() < 200)
                 .toList();
+        var heading = Heading.of(name);
+        boolean isMeasure = MEASURE_HEADING.matcher(heading.letters()).find()
+                || UNIT_OF_MEASURE.matcher(name).find();
         boolean namesDates = heading.names(Field.FROM)
                 || heading.names(Field.UNTIL)
-                || DATE_HEADING.matcher(heading.letters()).find();
+                || DATE_HEADING.matcher(heading.letters()).find()
+                || DATE_WORD.matcher(name).find();
         boolean namesPrices = heading.names(Field.AMOUNT)
-                || PRICE_HEADING.matcher(heading.letters()).find();
-        boolean isMeasure = MEASURE_HEADING.matcher(heading.letters()).find();
+                || PRICE_HEADING.matcher(heading.letters()).find()
+                || (!isMeasure && VAGUE_PRICE_HEADING.matcher(heading.letters()).find());
         boolean areDayNumbers = !isMeasure
                 && filled.stream()
                         .allMatch(it ->
                                 DATE_AS_NUMBER.matcher(it.cell(column).stored()).matches());
+        boolean areLikePrices = !isMeasure
+                && 2
+                                * filled.stream()
+                                        .filter(it -> isNear(it.cell(column), amount.apply(it)))
+                                        .count()
+                        > filled.size();
         for (Row row : filled) {
             Cell cell = row.cell(column);
-            if (namesDates || areDayNumbers || DATE.matcher(cell.plain()).find()) {
-                return Optional.of(new Resemblance(true, row));
+            boolean isFraction = isMeasure && cell.plain().matches("\\d+/\\d+");
+            if (namesDates
+                    || areDayNumbers
+                    || (!isFraction && DATE.matcher(cell.plain()).find())) {
+                return Optional.of(new Resemblance(Kind.DATES, row));
             }
-            boolean isQuantity = isMeasure && cell.plain().matches("[-\\d.,'’ ]+");
-            if (namesPrices || (!isQuantity && PRICE.matcher(cell.plain()).matches())) {
-                return Optional.of(new Resemblance(false, row));
+            if (namesPrices
+                    || MONEY.matcher(cell.plain()).matches()
+                    || (areLikePrices && DECIMAL.matcher(cell.plain()).matches())) {
+                return Optional.of(new Resemblance(Kind.PRICES, row));
             }
         }
         return Optional.empty();
+    }
+
+    /** Under an unknown heading, only its size tells another price of an article from an unrelated number. */
+    private static boolean isNear(Cell number, Cell price) {
+        double ratio = Amounts.estimate(number) / Amounts.estimate(price);
+        return ratio >= 0.5 && ratio <= 2;
+    }
+
+    /** A column of currencies must not be overruled by {@code --currency} because its heading is unknown. */
+    static Optional<Resemblance> toCurrencies(int column, List<Row> rows) {
+        List<Row> filled = rows.stream()
+                .filter(it ->
+                        it.cell(column).type() == Type.TEXT && !it.cell(column).equals(Cell.EMPTY))
+                .toList();
+        List<Row> signs = filled.stream()
+                .filter(it -> CurrencySigns.identify(it.cell(column).plain()).isPresent())
+                .toList();
+        return signs.stream()
+                .findFirst()
+                .filter(it -> 2 * signs.size() > filled.size())
+                .map(it -> new Resemblance(Kind.CURRENCIES, it));
     }
 }

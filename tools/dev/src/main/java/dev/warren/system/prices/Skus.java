@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Writes SKUs so that a spreadsheet keeps them as text, and reads them back. An apostrophe protects a SKU that would
- * become a formula, a number or a date, or that would lose a space at either end.
+ * become a formula, a number or a date, that would lose a space at either end, or that looks like the label of a total.
  */
 final class Skus {
     private static final String BLANK = "[\\p{Z}\\p{Cf}]";
@@ -53,6 +53,7 @@ final class Skus {
 
     private static boolean needsApostrophe(String sku) {
         return STARTS_UNSAFELY.matcher(sku).lookingAt()
+                || Totals.canBeLabel(sku)
                 || (sku.length() <= 64
                         && CONVERTIBLE.matcher(sku).matches()
                         && !SHORT_INTEGER.matcher(sku).matches());

@@ -35,11 +35,12 @@ record Table(List<String> headings, List<Row> rows, boolean hasTitle, boolean is
     /**
      * @param text as the spreadsheet shows it, except for a date
      * @param stored of a number: its digits before any format is applied
+     * @param isSum whether it is a formula that adds up cells of its own column
      */
-    record Cell(Type type, String text, String stored) {
+    record Cell(Type type, String text, String stored, boolean isSum) {
 
         Cell(Type type, String text) {
-            this(type, text, text);
+            this(type, text, text, false);
         }
 
         private static final Pattern PADDING =

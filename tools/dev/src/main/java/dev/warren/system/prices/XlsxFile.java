@@ -3,13 +3,13 @@ package dev.warren.system.prices;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.prices.Table.Type;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.apache.poi.ss.util.CellRangeAddress;
+import org.dhatim.fastexcel.reader.CellRangeAddress;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Sheet;
@@ -37,7 +37,7 @@ final class XlsxFile {
     static Optional<Table> read(Path file, @Nullable String chosen, Consumer<String> notes) throws IOException {
         var tables = new LinkedHashMap<String, Table>();
         XlsxParts parts = inspect(file);
-        try (var workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(true, true))) {
+        try (var workbook = open(file, parts)) {
             List<String> names = workbook.getSheets().map(Sheet::getName).toList();
             if (chosen != null && !names.contains(chosen)) {
                 throw new IOException("there is no sheet \"%s\". The sheets are %s.".formatted(chosen, names));
@@ -46,7 +46,7 @@ final class XlsxFile {
                 String name = sheet.getName();
                 Optional<Table> table =
                         (chosen == null ? sheet.getVisibility() == SheetVisibility.VISIBLE : name.equals(chosen))
-                                ? table(rows(sheet, parts), parts.merges().getOrDefault(name, List.of()))
+                                ? table(rows(sheet, parts), parts.sheet(name).merges())
                                 : Optional.empty();
                 table.ifPresentOrElse(
                         it -> tables.put(name, it), () -> notes.accept("Ignored sheet: \"%s\".".formatted(name)));
@@ -55,11 +55,35 @@ final class XlsxFile {
             // The library reports a malformed workbook with exceptions of many types.
             throw damaged(e);
         }
+        // A sheet of stock levels can have a SKU and an amount too.
+        if (tables.values().stream().anyMatch(XlsxFile::namesCurrency)) {
+            for (String name : List.copyOf(tables.keySet())) {
+                if (!namesCurrency(Objects.requireNonNull(tables.get(name)))) {
+                    tables.remove(name);
+                    notes.accept("Ignored sheet: \"%s\".".formatted(name));
+                }
+            }
+        }
         if (tables.size() > 1) {
             throw new IOException(
                     "the sheets %s all contain prices. Choose one with --sheet.".formatted(tables.keySet()));
         }
         return tables.values().stream().findFirst();
+    }
+
+    private static boolean namesCurrency(Table table) {
+        return table.headings().stream()
+                .map(Heading::of)
+                .anyMatch(
+                        it -> it.names(Heading.Field.CURRENCY) || !it.currency().isEmpty());
+    }
+
+    private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
+        var options = new ReadingOptions(true, true);
+        return parts.isStrict()
+                ? new ReadableWorkbook(
+                        new ByteArrayInputStream(StrictWorkbook.convert(file, parts.countsFrom1904())), options)
+                : new ReadableWorkbook(file.toFile(), options);
     }
 
     private static XlsxParts inspect(Path file) throws IOException {
@@ -99,8 +123,7 @@ final class XlsxFile {
 
     /** Returns the rows that are not empty, by their number. */
     private static NavigableMap<Integer, Row> rows(Sheet sheet, XlsxParts parts) throws IOException {
-        var formats = new CellFormats(parts.isCalculated());
-        var textFormats = parts.textFormats().getOrDefault(sheet.getName(), Map.of());
+        var formats = new CellFormats(parts, parts.sheet(sheet.getName()));
         var rows = new TreeMap<Integer, Row>();
         long cells = 0;
         try (var stream = sheet.openStream()) {
@@ -114,12 +137,7 @@ final class XlsxFile {
                 var row = new Row(source.getRowNum(), new HashMap<>());
                 source.stream()
                         .filter(Objects::nonNull)
-                        .forEach(it -> row.cells()
-                                .put(
-                                        it.getColumnIndex(),
-                                        formats.shown(
-                                                it,
-                                                textFormats.get(it.getAddress().toString()))));
+                        .forEach(it -> row.cells().put(it.getColumnIndex(), formats.shown(it)));
                 row.cells().values().removeIf(it -> it.text().isEmpty());
                 if (!row.cells().isEmpty()) {
                     rows.put(source.getRowNum(), row);

@@ -204,6 +204,18 @@ class XlsxFileTest {
                 .hasMessageContaining("The sheets are [Cover, Prices, Sale]");
     }
 
+    @Test
+    void a_sheet_that_names_a_currency_wins_over_one_that_does_not() throws IOException {
+        var prices = read(sheet -> {
+            Worksheet stock = sheet.getWorkbook().newWorksheet("Stock");
+            stock.value(0, 0, "SKU");
+            stock.value(0, 1, "Amount");
+        });
+
+        assertThat(prices).hasSize(2);
+        assertThat(notes).contains("Ignored sheet: \"Stock\".");
+    }
+
     private static void number(Worksheet sheet, int column, double stored, String format) {
         sheet.value(1, column, stored);
         sheet.style(1, column).format(format).set();

@@ -1,0 +1,164 @@
+package dev.warren.system.prices;
+
+import dev.warren.orders.prices.Price;
+import dev.warren.system.prices.Amounts.Written;
+import dev.warren.system.prices.Heading.Field;
+import dev.warren.system.prices.PriceFile.Contents;
+import dev.warren.system.prices.Table.Cell;
+import dev.warren.system.prices.Table.Row;
+import dev.warren.system.prices.Table.Type;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.joda.money.CurrencyUnit;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of one table. Each becomes a price, is reported as passed over, or is an error. */
+final class PriceRows {
+    private static final int MAX_REPORTED_ERRORS = 20;
+
+    private final Table table;
+    private final PriceFile file;
+    private final Columns columns;
+    private final Currencies currencies;
+    private final List<String> errors = new ArrayList<>();
+    private final Set<String> passedOver = new HashSet<>();
+
+    PriceRows(Table table, PriceFile file, @Nullable CurrencyUnit chosen) throws IOException {
+        this.table = table;
+        this.file = file;
+        columns = new Columns(table, file.ignoredColumns());
+        currencies = new Currencies(columns.currencyOfHeading(), chosen);
+    }
+
+    Contents read() throws IOException {
+        if (table.hasTitle()) {
+            note("Ignored the text above the header.");
+        }
+        errors.addAll(columns.review(file.notes()));
+        List<Price> prices = prices(articles());
+        Price.contradiction(prices).ifPresent(errors::add);
+        if (!errors.isEmpty()) {
+            int more = errors.size() - MAX_REPORTED_ERRORS;
+            throw new IOException(errors.stream().limit(MAX_REPORTED_ERRORS).collect(Collectors.joining("\n  "))
+                    + (more > 0 ? "\n  and %s more".formatted(more) : ""));
+        }
+        if (prices.isEmpty()) {
+            throw new IOException("the file contains no prices");
+        }
+        CurrencyUnit chosen = currencies.option();
+        if (chosen != null
+                && prices.stream().noneMatch(it -> it.price().getCurrencyUnit().equals(chosen))) {
+            throw new IOException(
+                    "--currency is %s, but every price has another currency, such as %s. Remove the option."
+                            .formatted(chosen, prices.getFirst()));
+        }
+        return new Contents(prices, passedOver);
+    }
+
+    private List<Row> articles() {
+        var articles = new ArrayList<Row>();
+        var totals = new Totals(columns);
+        boolean lastAddsUp = false;
+        for (Row row : table.rows().stream().filter(it -> !it.cells().isEmpty()).toList()) {
+            if (columns.isLayout(row)) {
+                passOver(row, "has no price");
+                totals.startSection();
+                continue;
+            }
+            Totals.Kind kind = totals.next(row);
+            lastAddsUp = kind == Totals.Kind.ADDS_UP;
+            String sku = columns.cell(row, Field.SKU).text();
+            switch (kind) {
+                case ARTICLE, ADDS_UP -> articles.add(row);
+                case TOTAL -> {
+                    passOver(row, "is a total");
+                    passedOver.add(sku);
+                }
+                case DOUBTFUL ->
+                    errors.add(
+                            "line %s: \"%s\" may be a total or an article. If it is a total, delete the row. Otherwise, %s."
+                                    .formatted(
+                                            row.number(),
+                                            sku,
+                                            Totals.canBeLabel(sku)
+                                                    ? "put an apostrophe before the SKU (in a spreadsheet, type two)"
+                                                    : "write its price without SUM"));
+            }
+        }
+        if (lastAddsUp) {
+            note("Reading line %s as an article, although its price is the sum of those above it."
+                    .formatted(articles.getLast().number()));
+        }
+        return articles;
+    }
+
+    private void passOver(Row row, String reason) {
+        String text = new TreeMap<>(row.cells())
+                .values().stream()
+                        .filter(it -> it.type() != Type.MERGED)
+                        .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
+                        .collect(Collectors.joining(" | "));
+        passedOver.add(text);
+        note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text));
+    }
+
+    private List<Price> prices(List<Row> rows) {
+        var written = new ArrayList<Written>();
+        for (Row row : rows) {
+            Cell amount = columns.cell(row, Field.AMOUNT);
+            currencies
+                    .find(columns.cell(row, Field.CURRENCY), amount)
+                    .ifPresent(it -> written.add(new Written(amount, it)));
+        }
+        var amounts = new Amounts(written);
+        var dates = Dates.of(
+                rows.stream()
+                        .flatMap(row -> Stream.of(columns.cell(row, Field.FROM), columns.cell(row, Field.UNTIL)))
+                        .map(Cell::plain)
+                        .toList(),
+                file.zone());
+        var prices = new ArrayList<Price>();
+        for (Row row : rows) {
+            try {
+                prices.add(price(row, amounts, dates));
+            } catch (IllegalArgumentException e) {
+                errors.add("line " + row.number() + ": " + e.getMessage());
+            }
+        }
+        return prices;
+    }
+
+    private Price price(Row row, Amounts amounts, Dates dates) {
+        String sku = columns.read(row, Field.SKU, Skus::read);
+        Cell amount = columns.read(row, Field.AMOUNT, Amounts::requirePrice);
+        CurrencyUnit currency = columns.read(row, Field.CURRENCY, cell -> currencies.require(cell, amount));
+        Money money = columns.read(row, Field.AMOUNT, cell -> amounts.money(cell, currency));
+        var price = new Price(
+                sku,
+                money,
+                columns.<@Nullable Instant>read(row, Field.FROM, cell -> dates.time(cell.plain(), false)),
+                columns.<@Nullable Instant>read(row, Field.UNTIL, cell -> dates.time(cell.plain(), true)));
+        if (amount.type() == Type.NUMBER && new BigDecimal(amount.stored()).compareTo(money.getAmount()) != 0) {
+            note("Reading %s as %s, as it is shown. It holds %s."
+                    .formatted(columns.position(row, Field.AMOUNT), money.getAmount(), amount.stored()));
+        }
+        if (money.isZero()) {
+            note("The price in %s is zero, so this article is free: %s."
+                    .formatted(columns.position(row, Field.AMOUNT), price));
+        }
+        return price;
+    }
+
+    private void note(String sentence) {
+        file.notes().accept(sentence);
+    }
+}

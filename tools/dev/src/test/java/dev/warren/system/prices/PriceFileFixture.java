@@ -1,0 +1,33 @@
+package dev.warren.system.prices;
+
+import dev.warren.orders.prices.Price;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads a workbook or a CSV text, and returns its prices in words. */
+abstract class PriceFileFixture {
+    final List<String> notes = new ArrayList<>();
+    String currencyOption;
+    PriceFile.Contents contents;
+
+    @TempDir
+    private Path folder;
+
+    List<String> read(RawWorkbook workbook) throws IOException {
+        return read(workbook.write(folder.resolve("prices.xlsx")));
+    }
+
+    List<String> read(String csv) throws IOException {
+        return read(Files.writeString(folder.resolve("prices.csv"), csv));
+    }
+
+    private List<String> read(Path file) {
+        contents = new PriceFile(ZoneOffset.UTC, List.of(), null, currencyOption, notes::add).contents(file);
+        return contents.prices().stream().map(Price::toString).toList();
+    }
+}
