@@ -34,6 +34,11 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
         </dependency>
@@ -156,6 +161,34 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- ./warren fixture adds these libraries to those of a service, to run its FixturesIT without Maven. -->
+            <id>fixture-command</id>
+            <activation>
+                <property>
+                    <name>!library</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>test-classpath</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <outputFile>${project.build.directory}/test.classpath</outputFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- ./warren up waits for this file, and then runs EarlyStart during the rest of the build. -->
             <id>early-start</id>

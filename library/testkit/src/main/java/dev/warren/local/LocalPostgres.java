@@ -66,8 +66,10 @@ public final class LocalPostgres implements AutoCloseable {
         PostgresBinaries binaries = PostgresBinaries.unpackedIn(programs);
         data.prepare(binaries, state.password(), port);
         remember(port, null);
+        // A starting server is either working, for example on crash recovery, or exits, which pg_ctl notices at once.
+        String timeout = Long.toString(StartupWait.LONGEST.toSeconds());
         Command.Outcome outcome = binaries.run(
-                "pg_ctl", "start", "-w", "-t", "60", "-D", data.path().toString(), "-l", log().toString());
+                "pg_ctl", "start", "-w", "-t", timeout, "-D", data.path().toString(), "-l", log().toString());
         remember(port, data.postmaster().orElse(null));
         if (!outcome.succeeded() || state.process() == null) {
             stop();

@@ -46,6 +46,7 @@ public final class RabbitAdmin {
     private final ManagementUri address;
     private final String user;
     private final String password;
+    private final Duration readTimeout;
 
     /**
      * @param uri the management API with its path prefix, if any, such as http://127.0.0.1:15672; a login in it is ignored
@@ -53,9 +54,19 @@ public final class RabbitAdmin {
      * @throws LocalException {@code BROKER_ADMIN_URI} if the URI has another form
      */
     public RabbitAdmin(URI uri, String user, String password) {
-        this.address = ManagementUri.of(uri);
+        this(ManagementUri.of(uri), user, password, USUAL);
+    }
+
+    private RabbitAdmin(ManagementUri address, String user, String password, Duration readTimeout) {
+        this.address = address;
         this.user = user;
         this.password = password;
+        this.readTimeout = readTimeout;
+    }
+
+    /** Returns a copy that allows a read as much time as a change, for a broker that competes with starting services. */
+    public RabbitAdmin duringStartup() {
+        return new RabbitAdmin(address, user, password, LONG);
     }
 
     /**
@@ -239,7 +250,7 @@ public final class RabbitAdmin {
         URI target = address.resource(path);
         try {
             var response = exchange(HttpRequest.newBuilder(address.reachable(path))
-                    .timeout(method.equals("GET") ? USUAL : LONG)
+                    .timeout(method.equals("GET") ? readTimeout : LONG)
                     .header("Authorization", authorization())
                     .header("Content-Type", "application/json")
                     .method(method, body)

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,6 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public final class RabbitCluster {
     private static final int SIZE = 3;
-    private static final Duration JOINED = Await.LIMIT;
     private static final Path COOKIE = Path.of(".erlang.cookie");
 
     private final RabbitNode first;
@@ -153,7 +151,7 @@ public final class RabbitCluster {
     }
 
     private void awaitWhole() {
-        if (!Await.until(JOINED, () -> known().size() == SIZE)) {
+        if (!StartupWait.of(first::process).until(() -> known().size() == SIZE)) {
             throw new LocalException(
                     "CLUSTER_NOT_FORMED",
                     ("%s must be in a cluster of %s running nodes but sees only %s."

@@ -21,7 +21,6 @@ import org.apiguardian.api.API;
  */
 @API(status = INTERNAL)
 public final class RabbitNode implements AutoCloseable {
-    private static final Duration START = Duration.ofSeconds(90);
     private static final Duration STOP = Duration.ofSeconds(30);
 
     private final RabbitNodeFiles files;
@@ -63,8 +62,8 @@ public final class RabbitNode implements AutoCloseable {
      * Starts the node and blocks until its management API says that it listens, some five to ten seconds. Does nothing
      * when it runs. A crash of this JVM on the way leaves a node that {@link #attach} finds.
      *
-     * @throws LocalException {@code BROKER_NOT_STARTED} with the end of its log when it is not ready within 90 s; then no
-     *     process of it is left
+     * @throws LocalException {@code BROKER_NOT_STARTED} with the end of its log when it exits or stops making
+     *     progress; then no process of it is left
      */
     public RabbitNode start(RabbitInstallation installation, int amqpPort, int managementPort) {
         return start(installation, amqpPort, managementPort, Ports.anyFree());
@@ -79,12 +78,13 @@ public final class RabbitNode implements AutoCloseable {
         state = state.onPorts(amqpPort, managementPort, Ports.anyFree(), portMapperPort);
         files.write(state);
         Process script = launch(installation);
-        boolean decided = Await.until(START, () -> {
+        var wait = StartupWait.of(this::process);
+        boolean decided = wait.until(() -> {
             notePid();
             return hasDied() || hasFailed(script) || answers();
         });
-        if (!decided || !answers()) {
-            String fate = decided ? "exited during startup" : "was not ready within " + START.toSeconds() + " s";
+        if (!decided || hasDied() || hasFailed(script)) {
+            String fate = decided ? "exited during startup" : "was not ready within " + wait.seconds() + " s";
             kill();
             throw new LocalException(
                     "BROKER_NOT_STARTED",

@@ -111,7 +111,7 @@ public final class BrokerPart {
     /** Makes users, rights and topology for every service. */
     public String importDefinitions(State state) {
         Broker broker = state.broker();
-        RabbitAdmin admin = admin(broker);
+        RabbitAdmin admin = admin(broker).duringStartup();
         admin.createVhost(broker.vhost());
         String definitions = SystemTopology.definitions(
                 broker.vhost(), state.all().stream().map(Service::described).toList());
@@ -124,7 +124,7 @@ public final class BrokerPart {
         Set<String> present = state.all().stream()
                 .flatMap(service -> service.described().participant().queues().keySet().stream())
                 .collect(Collectors.toSet());
-        return admin(state.broker()).queues(state.broker().vhost()).stream()
+        return admin(state.broker()).duringStartup().queues(state.broker().vhost()).stream()
                 .map(QueueView::name)
                 .filter(queue -> queue.endsWith(".events") && !present.contains(queue))
                 .toList();

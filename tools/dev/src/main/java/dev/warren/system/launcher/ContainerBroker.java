@@ -1,6 +1,5 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Await;
 import dev.warren.local.Command;
 import dev.warren.local.Docker;
 import dev.warren.local.LocalException;
@@ -8,6 +7,7 @@ import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitAdministrator;
+import dev.warren.local.StartupWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -22,8 +22,6 @@ import java.util.function.Consumer;
 /** A broker of ours as a Docker container. Its data is in a volume of the same name, and opens with any password that it is started with. */
 public final class ContainerBroker {
     static final String USER = "warren-admin";
-
-    private static final Duration START = Duration.ofSeconds(90);
 
     /** Each look is a process or two. */
     private static final Duration LOOK = Duration.ofMillis(500);
@@ -70,7 +68,8 @@ public final class ContainerBroker {
             create(password, ports);
             must("start", name);
             RabbitAdmin admin = admin(password, ports);
-            boolean decided = Await.until(START, LOOK, () -> admin.admitsUs() || !runs() || isOutOfReach(ports));
+            var wait = StartupWait.whileGrowing(() -> run("logs", name).lines().size());
+            boolean decided = wait.until(LOOK, () -> admin.admitsUs() || !runs() || isOutOfReach(ports));
             if (admin.admitsUs()) {
                 return true;
             }
@@ -83,9 +82,7 @@ public final class ContainerBroker {
                     ("the broker container %s. Its data is kept in the volume %s until ./warren up"
                                     + " --fresh. Last lines of its log:%n%s")
                             .formatted(
-                                    decided
-                                            ? "exited during startup"
-                                            : "was not ready within " + START.toSeconds() + " s",
+                                    decided ? "exited during startup" : "was not ready within " + wait.seconds() + " s",
                                     name,
                                     run("logs", "--tail", "15", name).tail()));
         } catch (LocalException e) {

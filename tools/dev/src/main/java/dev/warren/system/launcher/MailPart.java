@@ -1,6 +1,5 @@
 package dev.warren.system.launcher;
 
-import dev.warren.local.Await;
 import dev.warren.local.BuiltJar;
 import dev.warren.local.Certificates;
 import dev.warren.local.Jvm;
@@ -9,6 +8,7 @@ import dev.warren.local.MailSink;
 import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
+import dev.warren.local.StartupWait;
 import dev.warren.system.launcher.State.Mail;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,6 @@ import java.util.Optional;
 public record MailPart(Home home) {
     private static final int SMTP_PORT = 1025;
     private static final int HTTP_PORT = 8025;
-    private static final Duration START = Duration.ofSeconds(20);
     private static final Duration STOP = Duration.ofSeconds(10);
 
     public boolean isRunning(Mail mail) {
@@ -71,8 +70,9 @@ public record MailPart(Home home) {
                 Integer.toString(httpPort)));
         tls.ifPresent(certificates -> arguments.add(certificates.folder().toString()));
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
-        Await.until(START, () -> !process.isAlive() || (Ports.answers(smtpPort) && Ports.answers(httpPort)));
-        if (!process.isAlive() || !Ports.answers(httpPort)) {
+        boolean decided = StartupWait.of(process)
+                .until(() -> !process.isAlive() || (Ports.answers(smtpPort) && Ports.answers(httpPort)));
+        if (!decided || !process.isAlive()) {
             process.stop(Duration.ZERO);
             throw new LocalException(
                     "MAIL_SINK_NOT_STARTED",

@@ -8,6 +8,7 @@ import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.RunningProcess;
 import dev.warren.local.StartupArchive;
+import dev.warren.local.StartupWait;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.launcher.State.ServiceRun;
 import dev.warren.system.load.Edge;
@@ -27,8 +28,6 @@ import java.util.stream.Stream;
 
 /** The services, each instance a process of its own. */
 public final class ServicePart {
-    private static final Duration READY = Duration.ofSeconds(120);
-
     /** What is wrong for so long is worth telling; before that, much is about to come. */
     private static final Duration LASTING = Duration.ofSeconds(10);
 
@@ -190,14 +189,14 @@ public final class ServicePart {
      */
     void awaitReady(Instance instance, State state, Consumer<String> told) {
         Edge edge = edge(state.run(instance).port(), state);
-        long deadline = System.nanoTime() + READY.toNanos();
+        var wait = StartupWait.of(state.run(instance).process());
         String trouble = "";
         while (!Await.until(LASTING, () -> ended(state).isPresent() || edge.isReady())) {
             String now = instance.service().described().isOfEngine()
                     ? trouble(edge)
                     : ": " + state.url(state.run(instance).port()) + "/health/readiness does not return 200";
-            if (System.nanoTime() - deadline >= 0) {
-                throw notReady(instance, "was not ready within " + READY.toSeconds() + " s" + now);
+            if (wait.isOver()) {
+                throw notReady(instance, "was not ready within " + wait.seconds() + " s" + now);
             }
             if (!now.isEmpty() && !now.equals(trouble)) {
                 told.accept("not ready yet" + now);
@@ -249,7 +248,8 @@ public final class ServicePart {
         Set<String> all = runs.keySet();
         for (ServiceRun run : runs.values()) {
             Edge edge = edge(run.port(), state);
-            if (!Await.until(READY, () -> edge.known().keySet().containsAll(all))) {
+            var wait = StartupWait.of(run.process());
+            if (!wait.until(() -> edge.known().keySet().containsAll(all))) {
                 throw new LocalException(
                         "SERVICES_UNACQUAINTED",
                         "%s/services lists %s but should list all of %s after %s s. See the logs in %s"
@@ -257,7 +257,7 @@ public final class ServicePart {
                                         state.url(run.port()),
                                         edge.known().keySet(),
                                         all,
-                                        READY.toSeconds(),
+                                        wait.seconds(),
                                         home.logs()));
             }
         }

@@ -123,7 +123,7 @@ public final class Startup {
                                     + " an external one at %s:%s. Unset the variable or omit --tls.")
                             .formatted(taken.broker().host(), taken.broker().port()));
         }
-        return taken.said(parts.broker().admin(taken.broker()).version());
+        return taken.said(parts.broker().admin(taken.broker()).duringStartup().version());
     }
 
     /** What services that still run rely on. */

@@ -1,12 +1,12 @@
 package dev.warren.system.launcher;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.Await;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RunningProcess;
+import dev.warren.local.StartupWait;
 import dev.warren.local.stripe.StripeBooks;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.load.Edge;
@@ -28,7 +28,7 @@ public record StripePart(Home home) {
     public static final String NAME_IN_JSON = "Stripe's stand-in";
 
     public static final URI URL = URI.create("http://127.0.0.1:12111");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration STOP = Duration.ofSeconds(20);
 
     public Path folder() {
         return home.local().resolve("stripe");
@@ -75,7 +75,8 @@ public record StripePart(Home home) {
         Path log = home.log("stripe");
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         PrivateFile.writeJson(folder().resolve("process.json"), process);
-        if (!Await.until(PATIENCE, () -> !process.isAlive() || Ports.answers(URL.getPort())) || !process.isAlive()) {
+        if (!StartupWait.of(process).until(() -> !process.isAlive() || Ports.answers(URL.getPort()))
+                || !process.isAlive()) {
             stop(process);
             throw new LocalException(
                     "STRIPE_NOT_STARTED", NAME + " did not start. Last lines of " + log + ":" + Detached.logTail(log));
@@ -84,7 +85,7 @@ public record StripePart(Home home) {
     }
 
     public static boolean stop(RunningProcess process) {
-        return process.stop(PATIENCE);
+        return process.stop(STOP);
     }
 
     List<StripeBooks.Line> books() {
