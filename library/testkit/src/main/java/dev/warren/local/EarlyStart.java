@@ -8,14 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Part of the launcher in Warren's repository, and of no use to other projects. Starts the broker and the database while
- * Maven is still building the services, so that the launcher's command {@code up} finds them running. It is in the test
- * kit because that module is built first. A server starts only if {@code up} is certain to start the same one; in every
- * other case, and after a failure, {@code up} decides and reports.
+ * Part of the launcher in Warren's repository, and of no use to other projects. Installs and starts the broker, and
+ * starts the database, while Maven is still building the services, so that the launcher's command {@code up} finds them
+ * running. It is in the test kit because that module is built first. A server starts only if {@code up} is certain to
+ * start the same one; in every other case, and after a failure, {@code up} decides and reports. The user sees the
+ * standard output; the standard error goes to a log.
  */
 @API(status = INTERNAL)
 public final class EarlyStart {
@@ -28,22 +30,24 @@ public final class EarlyStart {
     private final Path broker;
     private final Path postgres;
     private final Map<String, String> environment;
+    private final BrokerPrograms programs;
 
     /** @param local the folder {@code .warren} */
-    EarlyStart(Path local, Map<String, String> environment) {
+    EarlyStart(Path local, Map<String, String> environment, BrokerPrograms programs) {
         this.local = local;
         this.broker = local.resolve("broker");
         this.postgres = local.resolve("postgres");
         this.environment = environment;
+        this.programs = programs;
     }
 
     /** Takes {@code start} or {@code undo}, and the folder {@code .warren}. */
     public static void main(String[] arguments) throws IOException {
         Path local = Path.of(arguments[1]);
-        var early = new EarlyStart(local, System.getenv());
+        var early = new EarlyStart(local, System.getenv(), new BrokerPrograms());
         try (var lock = FileChannel.open(local.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
-                System.out.println("Skipped, because another process holds the lock in " + local);
+                System.err.println("Skipped, because another process holds the lock in " + local);
                 return;
             }
             switch (arguments[0]) {
@@ -76,25 +80,37 @@ public final class EarlyStart {
     }
 
     private void startBroker() {
-        if (needsLocalNode() && Ports.isFree(AMQP_PORT) && Ports.isFree(MANAGEMENT_PORT)) {
-            RabbitInstallation.find().ifPresent(installation -> {
+        if (Ports.isFree(AMQP_PORT) && Ports.isFree(MANAGEMENT_PORT)) {
+            prepareBroker().ifPresent(installation -> {
                 RabbitNode.in(broker, VHOST).start(installation, AMQP_PORT, MANAGEMENT_PORT);
                 PrivateFile.write(nodeWasLast(broker), "");
             });
         }
     }
 
+    /** Gets the image or the package that {@code up} would get, and returns the installation if it needs a local node. */
+    Optional<RabbitInstallation> prepareBroker() {
+        if (environment.containsKey("WARREN_AMQP_URI")
+                || usedTls()
+                || RabbitCluster.find(broker).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<RabbitInstallation> installed = programs.find();
+        if (Files.exists(nodeWasLast(broker)) && installed.isPresent()) {
+            return installed;
+        }
+        // After an earlier run, the data in Docker's volume determines the image.
+        boolean ranBefore = Files.exists(local.resolve("secrets"));
+        if (programs.hasDocker() && (ranBefore || programs.pullImage())) {
+            return Optional.empty();
+        }
+        return installed.or(() -> Optional.of(programs.install()));
+    }
+
     private void startDatabase() {
         if (needsLocalDatabase() && Ports.isFree(DATABASE_PORT)) {
             database().start(DATABASE_PORT);
         }
-    }
-
-    boolean needsLocalNode() {
-        return !environment.containsKey("WARREN_AMQP_URI")
-                && !usedTls()
-                && RabbitCluster.find(broker).isEmpty()
-                && (Files.exists(nodeWasLast(broker)) || Docker.hindrance().isPresent());
     }
 
     boolean needsLocalDatabase() {
