@@ -29,7 +29,7 @@ import org.testcontainers.utility.DockerImageName;
 @API(status = STABLE)
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
-    private static final DockerImageName IMAGE = DockerImageName.parse(RabbitRelease.CURRENT.image());
+    private static final String IMAGE = RabbitRelease.CURRENT.image();
     private static @Nullable TestBroker ofThisJvm;
 
     /**
@@ -130,7 +130,7 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
         if (!Docker.maybeThere()) {
             return Optional.empty();
         }
-        RabbitMQContainer container = new RabbitMQContainer(IMAGE);
+        RabbitMQContainer container = new RabbitMQContainer(DockerImageName.parse(IMAGE));
         try {
             if (!DockerClientFactory.instance().isDockerAvailable()) {
                 return Optional.empty();

@@ -6,6 +6,7 @@ import dev.warren.system.commands.CheckCommand;
 import dev.warren.system.commands.DeadLettersCommand;
 import dev.warren.system.commands.DemoCommand;
 import dev.warren.system.commands.Down;
+import dev.warren.system.commands.FixtureCommand;
 import dev.warren.system.commands.ListenerCommand;
 import dev.warren.system.commands.LogsCommand;
 import dev.warren.system.commands.NewCommand;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Spec;
             PricesCommand.class,
             DeadLettersCommand.class,
             RecordCommand.class,
+            FixtureCommand.class,
             ReplayCommand.class,
             ListenerCommand.class,
             TokenCommand.class,
