@@ -234,7 +234,10 @@ public final class Up implements Callable<Integer> {
             state.instances()
                     .forEach(instance -> rows.put(
                             instance.label(), state.url(state.run(instance).port()) + whence(instance.service())));
-            rows.put("broker management", state.broker().managementUrl() + "  credentials: ./warren status --json");
+            rows.put(
+                    "broker management",
+                    state.broker().managementUrl() + "  "
+                            + home.brokerSignIn(state.broker().managementUser()));
             state.broker()
                     .peers()
                     .forEach(peer -> rows.put(peer.label(), peer.managementUrl() + "  AMQP on port " + peer.port()));

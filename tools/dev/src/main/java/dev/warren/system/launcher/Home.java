@@ -68,6 +68,12 @@ public record Home(Path project) {
         }
     }
 
+    /** Explains how to sign in to the management UI. It omits the password, because output is often shared or logged. */
+    public String brokerSignIn(String user) {
+        return "sign in as %s with the password in %s"
+                .formatted(user, project.relativize(secrets().resolve(BrokerPart.ADMIN_SECRET)));
+    }
+
     /** Keeps a secret that somebody else made. */
     void keepSecret(String name, String secret) {
         PrivateFile.write(secrets().resolve(name), secret);

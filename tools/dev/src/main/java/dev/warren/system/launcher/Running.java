@@ -194,11 +194,12 @@ public final class Running {
                 Where to look next:
                   %-22s the live page: view these orders, place more, or take the tour
                   %-22s the emails sent for these orders
-                  %-22s queues, exchanges, users and message rates (credentials: ./warren status --json)
+                  %-22s queues and message rates; %s
                   %-22s the service logs with trace ids (or run ./warren logs)""".formatted(
                         state.url(Service.ORDER.port()) + "/",
                         state.mail().url(),
                         state.broker().managementUrl(),
+                        home.brokerSignIn(state.broker().managementUser()),
                         home.project().relativize(home.logs()) + "/");
     }
 }

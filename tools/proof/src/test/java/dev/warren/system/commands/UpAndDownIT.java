@@ -108,6 +108,7 @@ class UpAndDownIT {
         assertThat(warren(Map.of(), "up"))
                 .satisfies(UpAndDownIT::succeeded)
                 .satisfies(says("Warren is up."))
+                .satisfies(says("sign in as warren-admin with the password in .warren/secrets/broker-admin"))
                 .satisfies(says("The live page: http://127.0.0.1:8080/\nNext: ./warren demo"));
         earlyStart("undo");
         assertThat(Running.in(new Home(project)).pids()).containsEntry("broker", startedEarly);
@@ -124,7 +125,8 @@ class UpAndDownIT {
         assertThat(status.path("running").asBoolean()).isTrue();
         assertThat(status.path("broker").path("amqp").path("uri").asText()).isEqualTo("amqp://127.0.0.1:5672/warren");
         assertThat(status.path("broker").path("management").path("password").asText())
-                .hasSize(32);
+                .hasSize(32)
+                .isEqualTo(Files.readString(project.resolve(".warren/secrets/broker-admin")));
 
         long killed = pid(status, "payment-service");
         ProcessHandle victim = ProcessHandle.of(killed).orElseThrow();
