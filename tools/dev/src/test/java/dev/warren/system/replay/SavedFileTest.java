@@ -72,6 +72,7 @@ class SavedFileTest {
                         "with times as people write them",
                         FLOW.replaceAll("(\"time\":\"[^\"T]+)T([^\"]+)Z", "$1 $2+00:00"),
                         UTF_8),
+                way("with events over several lines", FLOW.replace(",\"", ",\n  \""), UTF_8),
                 way("put together from two", "\uFEFF" + FLOW.replaceFirst("\n", "\n\uFEFF"), UTF_8));
     }
 
@@ -93,7 +94,7 @@ class SavedFileTest {
                 Arguments.of("FILE_EMPTY", "\uFEFF\r\n", UTF_16LE),
                 Arguments.of("FILE_EMPTY", "[\n]", UTF_8),
                 Arguments.of("line " + last + " of .* The file is truncated", cut, UTF_8),
-                Arguments.of("line 1 of .* spans several lines", FLOW.replaceFirst(",", ",\n"), UTF_8),
+                Arguments.of("line 1 of .* a closing brace is missing", FLOW.replaceFirst("}\n", "\n"), UTF_8),
                 Arguments.of(
                         "line 1 of .* from a spreadsheet program",
                         "\"" + FLOW.replace("\"", "\"\"").replace("\n", "\"\n\""),
