@@ -19,7 +19,7 @@ class FixturesIT extends FixtureTest {
     }
 
     /** Users with an address, unless the flow needs them to have none, and a mail server. */
-    private static final class NotificationStage extends Stage {
+    static final class NotificationStage extends Stage {
 
         NotificationStage() {
             super(

@@ -41,7 +41,7 @@ class FixturesIT extends FixtureTest {
     }
 
     /** Customers who order and cancel, and time that passes. */
-    private static final class OrderStage extends Stage {
+    static final class OrderStage extends Stage {
 
         OrderStage() {
             super(

@@ -14,7 +14,7 @@ class FixturesIT extends FixtureTest {
     }
 
     /** The simulated provider, which goes by the payment method of the flow. */
-    private static final class PaymentStage extends Stage {
+    static final class PaymentStage extends Stage {
 
         PaymentStage() {
             super(

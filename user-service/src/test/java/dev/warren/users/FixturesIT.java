@@ -16,7 +16,7 @@ class FixturesIT extends FixtureTest {
     }
 
     /** Registers a user with the credit limit that leads to the recorded outcome. */
-    private static final class UserStage extends Stage {
+    static final class UserStage extends Stage {
 
         UserStage() {
             super(
@@ -30,10 +30,16 @@ class FixturesIT extends FixtureTest {
             if (flow.publishes("user.credit-refused", "UNKNOWN_USER")) {
                 return;
             }
+            String currency = flow.publishedBy("order-service")
+                    .getFirst()
+                    .data()
+                    .at("/total/currency")
+                    .asText();
+            String other = currency.equals("USD") ? "EUR" : "USD";
             var user = scene.client().post("/users", """
                     {"name":"Ada","email":"ada@example.org","creditLimit":{"amount":"%s","currency":"%s"}}""".formatted(
-                            flow.publishes("user.credit-refused", "INSUFFICIENT_CREDIT") ? "1.00" : "100000.00",
-                            flow.publishes("user.credit-refused", "CURRENCY_MISMATCH") ? "USD" : "EUR"));
+                            flow.publishes("user.credit-refused", "INSUFFICIENT_CREDIT") ? "0" : "100000000",
+                            flow.publishes("user.credit-refused", "CURRENCY_MISMATCH") ? other : currency));
             scene.bind(flow.user(), user.id());
         }
     }
