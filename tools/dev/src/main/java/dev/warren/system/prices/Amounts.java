@@ -77,7 +77,7 @@ final class Amounts {
     }
 
     /** Returns the likely value of a cell, or NaN. It serves to compare cells, and is never imported. */
-    static double estimate(Cell cell) {
+    static double estimate(Cell cell, int decimalPlaces) {
         if (cell.type() == Type.NUMBER) {
             return Double.parseDouble(cell.stored());
         }
@@ -86,7 +86,7 @@ final class Amounts {
             return Double.NaN;
         }
         return Double.parseDouble(parts.group("number")
-                .replaceAll("[.,](?!\\d\\d?$|\\d{4,}$)|['’ ]", "")
+                .replaceAll(decimalPlaces < 3 ? "[.,](?!\\d\\d?$|\\d{4,}$)|['’ ]" : "[.,](?!\\d+$)|['’ ]", "")
                 .replace(',', '.'));
     }
 

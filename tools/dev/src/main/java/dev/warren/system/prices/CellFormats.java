@@ -69,7 +69,10 @@ record CellFormats(XlsxParts workbook, SheetParts sheet) {
     private static boolean isSum(org.dhatim.fastexcel.reader.Cell source) {
         String column = "\\$?" + CellAddress.convertNumToColString(source.getColumnIndex()) + "\\$?\\d+";
         return source.getFormula() != null
-                && source.getFormula().matches("(?is).*\\b(SUBTOTAL\\(|SUM\\(%1$s:%1$s\\)).*".formatted(column));
+                && source.getFormula()
+                        .matches(
+                                "(?is).*\\b((SUBTOTAL|AGGREGATE)\\(|(SUM|AVERAGE|MEDIAN|MIN|MAX|COUNTA?)\\(%1$s:%1$s\\)).*"
+                                        .formatted(column));
     }
 
     /** Like every error, it matters only in a column that is read. */

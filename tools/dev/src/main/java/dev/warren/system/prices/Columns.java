@@ -78,6 +78,26 @@ final class Columns {
         return currencyOfHeading;
     }
 
+    /** Returns what may name a currency in the title or in the heading of the amounts, unless that has a known sign. */
+    List<String> announcedCurrencies() {
+        if (CurrencySigns.identify(currencyOfHeading).isPresent()) {
+            return List.of();
+        }
+        List<String> foreign = Heading.foreignWords(name(indexes.getOrDefault(Field.AMOUNT, 0)));
+        return currencyOfHeading.isEmpty() && !foreign.isEmpty() ? foreign : CurrencySigns.within(table.title());
+    }
+
+    /** Returns what may name a currency in a section row, which can also be a new heading of the amounts. */
+    List<String> announcedCurrencies(Row row, String text) {
+        List<String> signs = CurrencySigns.within(text);
+        String heading = cell(row, Field.AMOUNT).plain();
+        return signs.isEmpty() && Heading.of(heading).names(Field.AMOUNT) ? Heading.foreignWords(heading) : signs;
+    }
+
+    boolean areThoseOfExport() {
+        return table.headings().equals(List.of("sku", "currency", "amount", "from", "until"));
+    }
+
     /** Returns whether a row is a heading, a note or a repeated header, and so cannot hold a price. */
     boolean isLayout(Row row) {
         if (indexes.values().stream()
@@ -90,6 +110,8 @@ final class Columns {
         boolean isOneText = filled.size() == 1
                 && filled.getFirst().type() == Type.TEXT
                 && cell(row, Field.AMOUNT).type() != Type.NUMBER
+                && (row.cells().size() > 1
+                        || cell(row, Field.AMOUNT).text().chars().noneMatch(Character::isDigit))
                 && !filled.getFirst().text().matches("[-\\d.,'’\\p{Z}\\p{Sc}]+")
                 && !WRONG_SEPARATOR.matcher(filled.getFirst().text()).find();
         // Formulas that were copied further down than the articles show dashes.

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -71,8 +72,10 @@ final class CsvFile {
                     rows.add(row);
                 }
             }
-            boolean hasTitle = lines.subList(0, above).stream().anyMatch(it -> !it.matches("[\\s,;|\"]*|sep=."));
-            return new Table(headings, rows, hasTitle, false);
+            String title = lines.subList(0, above).stream()
+                    .filter(it -> !it.matches("[\\s,;|\"]*|sep=."))
+                    .collect(Collectors.joining("\n"));
+            return new Table(headings, rows, title, false);
         }
     }
 

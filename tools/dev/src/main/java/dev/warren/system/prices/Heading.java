@@ -17,6 +17,10 @@ record Heading(String letters, String currency) {
     private static final Pattern WORD = Pattern.compile(
             "(?:(?<!\\p{L})(?i:in|en)[ _]+)?((?<!\\p{L})(?:[A-Z]{0,2}\\p{Sc}|\\p{L}{1,4}(?!\\p{L}))|\\p{Sc})");
 
+    /** These codes name what is sold in "Price/CUP" and "Price (pen)". */
+    private static final Pattern UNIT =
+            Pattern.compile("(?:/ ?(?i:%1$s)|(?<!_|[ie]n )(?:%1$s|Cup|Pen))$".formatted("cup|pen|top|gel|mop"));
+
     /**
      * The values of a price. "Sale price" and "Net price" are not amounts on purpose: the first depends on other
      * columns, and the second lacks the tax.
@@ -65,7 +69,8 @@ record Heading(String letters, String currency) {
             boolean isAdjective = word.start() == 0
                     && sign.matches("[A-Za-z]{3}")
                     && (!sign.equals(CurrencySigns.normal(sign)) || text.equals(text.toUpperCase(Locale.ROOT)));
-            if (!isAdjective && CurrencySigns.isSign(sign)) {
+            boolean isUnit = UNIT.matcher(text.substring(0, word.end())).find();
+            if (!isAdjective && !isUnit && CurrencySigns.isSign(sign)) {
                 var priced = new Heading(
                         letters(text.substring(0, word.start()) + text.substring(word.end())),
                         sign.length() == 3 ? CurrencySigns.normal(sign) : sign);
@@ -75,6 +80,23 @@ record Heading(String letters, String currency) {
             }
         }
         return new Heading(letters(text), "");
+    }
+
+    /** Returns the words that play no part in recognizing a heading, although they may name a currency. */
+    static List<String> foreignWords(String text) {
+        return Stream.of(text.split("[^\\p{L}\\p{M}]+", -1))
+                .filter(it -> !it.isEmpty() && letters(it).isEmpty())
+                .toList();
+    }
+
+    /** Returns the words in lower-case ASCII letters and digits, without those in brackets. */
+    static String words(String text) {
+        return Normalizer.normalize(text.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " "), Normalizer.Form.NFKD)
+                .toLowerCase(Locale.ROOT)
+                .replace("ß", "ss")
+                .replaceAll("\\p{M}|[(\\[][^()\\[\\]\\d]*[)\\]]", "")
+                .replaceAll("[^a-z\\d]+", " ")
+                .strip();
     }
 
     private static String letters(String text) {

@@ -40,7 +40,7 @@ final class PriceRows {
     }
 
     Contents read() throws IOException {
-        if (table.hasTitle()) {
+        if (!table.title().isEmpty()) {
             note("Ignored the text above the header.");
         }
         errors.addAll(columns.review(file.notes()));
@@ -65,50 +65,66 @@ final class PriceRows {
     }
 
     private List<Row> articles() {
+        List<Row> rows =
+                table.rows().stream().filter(it -> !it.cells().isEmpty()).toList();
+        List<Totals.Kind> kinds = Totals.classify(rows, columns, currencies);
         var articles = new ArrayList<Row>();
-        var totals = new Totals(columns);
-        boolean lastAddsUp = false;
-        for (Row row : table.rows().stream().filter(it -> !it.cells().isEmpty()).toList()) {
-            if (columns.isLayout(row)) {
-                passOver(row, "has no price");
-                totals.startSection();
-                continue;
-            }
-            Totals.Kind kind = totals.next(row);
-            lastAddsUp = kind == Totals.Kind.ADDS_UP;
+        List<String> announced = columns.announcedCurrencies();
+        for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
             String sku = columns.cell(row, Field.SKU).text();
-            switch (kind) {
-                case ARTICLE, ADDS_UP -> articles.add(row);
-                case TOTAL -> {
-                    passOver(row, "is a total");
-                    passedOver.add(sku);
+            switch (kinds.get(i)) {
+                case LAYOUT -> {
+                    passOver(row, "has no price");
+                    List<String> signs = columns.announcedCurrencies(row, text(row));
+                    announced = signs.isEmpty() ? announced : signs;
                 }
-                case DOUBTFUL ->
-                    errors.add(
-                            "line %s: \"%s\" may be a total or an article. If it is a total, delete the row. Otherwise, %s."
-                                    .formatted(
-                                            row.number(),
-                                            sku,
-                                            Totals.canBeLabel(sku)
-                                                    ? "put an apostrophe before the SKU (in a spreadsheet, type two)"
-                                                    : "write its price without SUM"));
+                case TOTAL, FOOTER -> passOver(row, "is a total");
+                case DOUBTFUL -> errors.add("line %s: %s".formatted(row.number(), doubt(row)));
+                case NAMED_LIKE_TOTAL ->
+                    note("Reading line %s as an article, although \"%s\" may name a total."
+                            .formatted(row.number(), sku));
+                case ADDS_UP ->
+                    note("Reading line %s as an article, although its price is the sum of those above it."
+                            .formatted(row.number()));
+                case ARTICLE -> {}
             }
-        }
-        if (lastAddsUp) {
-            note("Reading line %s as an article, although its price is the sum of those above it."
-                    .formatted(articles.getLast().number()));
+            if (kinds.get(i).isArticle()) {
+                articles.add(row);
+                currencies
+                        .conflict(columns.cell(row, Field.CURRENCY), columns.cell(row, Field.AMOUNT), announced)
+                        .ifPresent(it -> errors.add("line %s: %s".formatted(row.number(), it)));
+            }
         }
         return articles;
     }
 
+    private String doubt(Row row) {
+        Cell sku = columns.cell(row, Field.SKU);
+        if (sku.equals(Cell.EMPTY) || sku.type() == Type.MERGED) {
+            return "sku must be given in every row of an article, but is missing in \"%.200s\". Enter it, or delete the row."
+                    .formatted(text(row));
+        }
+        return "\"%s\" may be a total or an article. If it is a total, delete the row. Otherwise, %s."
+                .formatted(
+                        sku.text(),
+                        Totals.canBeLabel(sku.text())
+                                ? "put an apostrophe before the SKU (in a spreadsheet, type two)"
+                                : "enter its price as a number instead of a formula");
+    }
+
     private void passOver(Row row, String reason) {
-        String text = new TreeMap<>(row.cells())
+        passedOver.add(text(row));
+        passedOver.add(Skus.unescape(columns.cell(row, Field.SKU).text()));
+        note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text(row)));
+    }
+
+    private static String text(Row row) {
+        return new TreeMap<>(row.cells())
                 .values().stream()
                         .filter(it -> it.type() != Type.MERGED)
                         .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
                         .collect(Collectors.joining(" | "));
-        passedOver.add(text);
-        note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text));
     }
 
     private List<Price> prices(List<Row> rows) {

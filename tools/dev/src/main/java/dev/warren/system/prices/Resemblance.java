@@ -59,14 +59,19 @@ record Resemblance(Kind kind, Row row) {
             Pattern.compile("-?[\\d.,'’ ]*\\d[.,]-|%1$s ?-?\\d[\\d.,'’ ]*|-?\\d[\\d.,'’ -]*%1$s".formatted(UNIT));
     private static final Pattern DECIMAL = Pattern.compile("[\\d.,'’ ]*\\d[.,]\\d{1,4}");
     private static final Pattern PRICE_HEADING = Pattern.compile(
-            "price|preis|prix|precio|prezzo|prijs|cost|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp");
+            "price|preis|prix|precio|prezzo|prijs|cost|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp|clearance|franken|dollar");
     /** These name a price only without a measure, unlike "Amount in stock" or "Sales rank". */
     private static final Pattern VAGUE_PRICE_HEADING = Pattern.compile("amount|sale");
 
-    private static final Pattern MEASURE_HEADING = Pattern.compile(
-            "weight|gewicht|poids|^peso|^(kg|g|lbs?|oz|cm|mm|ml)$|length|width|height|depth|l[ae]e?nge|breite|hoe?he|longueur|largeur|hauteur"
-                    + "|volume|inhalt|size|gro?e?sse|taille|stock|bestand|quantit|qty|menge|rating|rank|alcohol|diamet|durchmesser|thickness|radius|power|leistung|voltage|capacity|units|pack|^(ean|gtin|upc|isbn|barcode)"
-                    + "|^(vat|tax|mwst|ust|tva|iva|btw)(rate|satz)?$");
+    /** The measure must be what the heading is about: "Net weight" is one, but "Stock lot" and "Qty 10+" are not. */
+    private static final Pattern MEASURE_HEADING = Pattern.compile("""
+            (?x) (?: \\b (?: weight|poids|peso|length|width|height|depth|longueur|largeur|hauteur|volume|size|taille|stock
+                           |quantity|quantite|qty|rating|rank|alcohol|diameter|diametre|thickness|radius|power|voltage|capacity )
+                   | gewicht|lae?nge|breite|hoe?he|inhalt|groe?sse|bestand|menge|durchmesser|leistung )
+                 (?: \\s (?: net|netto|gross|brutto|level|on|hand|available|kg|g|lbs?|oz|cm|mm|m|ml|l ) ){0,3} $
+            | ^ (?: kg|g|lbs?|oz|cm|mm|ml | (?:vat|tax|mw\\s?st|u\\s?st|tva|iva|btw) \\s? (?:rate|satz)? ) $
+            | ^ (?: ean|gtin|upc|isbn|barcode )
+            """);
 
     private static final Pattern UNIT_OF_MEASURE = Pattern.compile(
             "(?iu)(?:[(\\[]|\\bin )(?:[km]?g|[mck]?m[²³23]?|[mcd]?l|k?wh?|v|m?ah?|bar|°[cf]|%|in|oz|lbs?|[kmg]?hz|[gtm]b|h|min|lm)[)\\]]?$");
@@ -78,13 +83,14 @@ record Resemblance(Kind kind, Row row) {
                 .filter(it -> it.cell(column).text().length() < 200)
                 .toList();
         var heading = Heading.of(name);
-        boolean isMeasure = MEASURE_HEADING.matcher(heading.letters()).find()
+        boolean isMeasure = MEASURE_HEADING.matcher(Heading.words(name)).find()
                 || UNIT_OF_MEASURE.matcher(name).find();
         boolean namesDates = heading.names(Field.FROM)
                 || heading.names(Field.UNTIL)
                 || DATE_HEADING.matcher(heading.letters()).find()
                 || DATE_WORD.matcher(name).find();
         boolean namesPrices = heading.names(Field.AMOUNT)
+                || !CurrencySigns.within(name).isEmpty()
                 || PRICE_HEADING.matcher(heading.letters()).find()
                 || (!isMeasure && VAGUE_PRICE_HEADING.matcher(heading.letters()).find());
         boolean areDayNumbers = !isMeasure
@@ -116,7 +122,7 @@ record Resemblance(Kind kind, Row row) {
 
     /** Under an unknown heading, only its size tells another price of an article from an unrelated number. */
     private static boolean isNear(Cell number, Cell price) {
-        double ratio = Amounts.estimate(number) / Amounts.estimate(price);
+        double ratio = Amounts.estimate(number, 2) / Amounts.estimate(price, 2);
         return ratio >= 0.5 && ratio <= 2;
     }
 
@@ -127,7 +133,7 @@ record Resemblance(Kind kind, Row row) {
                         it.cell(column).type() == Type.TEXT && !it.cell(column).equals(Cell.EMPTY))
                 .toList();
         List<Row> signs = filled.stream()
-                .filter(it -> CurrencySigns.identify(it.cell(column).plain()).isPresent())
+                .filter(it -> CurrencySigns.isSign(it.cell(column).plain()))
                 .toList();
         return signs.stream()
                 .findFirst()

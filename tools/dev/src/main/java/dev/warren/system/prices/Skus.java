@@ -44,7 +44,12 @@ final class Skus {
                     "sku must be text but was converted to \"%s\". Format the column as text and enter the SKU again."
                             .formatted(text));
         }
-        text = text.replaceAll("([;|])'(?=[ \"]*" + FORMULA + ")", "$1");
+        return unescape(text);
+    }
+
+    /** Removes the apostrophes that {@link #write} adds. */
+    static String unescape(String field) {
+        String text = field.replaceAll("([;|])'(?=[ \"]*" + FORMULA + ")", "$1");
         if (text.endsWith("'") && ENDS_UNSAFELY.matcher(text).find()) {
             text = text.substring(0, text.length() - 1);
         }

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  * The table in a CSV file or a worksheet.
  *
  * @param rows the rows below the header that are not empty
- * @param hasTitle whether there is text above the header
+ * @param title the text above the header, or empty
  */
-record Table(List<String> headings, List<Row> rows, boolean hasTitle, boolean isWorksheet) {
+record Table(List<String> headings, List<Row> rows, String title, boolean isWorksheet) {
     /** The header must be within this many lines from the top. */
     static final int HEADER_LINES = 20;
 
@@ -35,7 +35,7 @@ record Table(List<String> headings, List<Row> rows, boolean hasTitle, boolean is
     /**
      * @param text as the spreadsheet shows it, except for a date
      * @param stored of a number: its digits before any format is applied
-     * @param isSum whether it is a formula that adds up cells of its own column
+     * @param isSum whether it is a formula that adds up or averages cells of its own column
      */
     record Cell(Type type, String text, String stored, boolean isSum) {
 

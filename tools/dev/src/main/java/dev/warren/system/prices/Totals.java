@@ -5,108 +5,152 @@ import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.prices.Table.Type;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.joda.money.CurrencyUnit;
 
 /**
- * Tells rows of totals from articles, from the top of a table down. Neither a word nor a sum suffices in every case:
- * "Total Care" is an article, and so is a set that costs as much as its parts.
+ * Tells rows of totals from articles. Neither a word nor a sum suffices: "Total Care" is an article, and so is a set that
+ * costs as much as its parts. A row is therefore a total only if two signs agree, and one sign is never passed in silence.
  */
 final class Totals {
-    private static final String WORD = "(?:(?:grand|sub|sous|sotto)[- ]?)?tota(?:ls?|les?|al|ux)|sum|somme|suma|somma"
-            + "|(?:zwischen|gesamt|end)?summe|(?:ins)?gesamt(?:betrag|ergebnis)?|average|durchschnitt|mittelwert|moyenne";
-    private static final Pattern LABEL = Pattern.compile("(?iu)^(?:%s) ?[:.]?$".formatted(WORD));
+    private static final String AVERAGE = "average|durchschnitt(?:spreis)?|mittelwert|moyenne";
+    private static final String WORD =
+            "(?:(?:grand|sub|sous|sotto|eind)[- ]?)?tota(?:ls?|les?|al|ux)|sum|somme|suma|somma"
+                    + "|(?:zwischen|gesamt|end|teil)?(?:summe|ergebnis)|(?:ins)?gesamt(?:betrag|preis|wert)?|"
+                    + AVERAGE;
+    /** These words say what is added up, and make no name of an article. */
+    private static final String DETAIL = "prices?|amount|value|cost|items|articles|count|weight|qty|quantity"
+            + "|net(?:to)?|gross|brutto|(?:in|ex)[ck]l\\.?|vat|tax|mwst|ht|ttc";
+
+    private static final Pattern LABEL =
+            Pattern.compile("(?iu)^(?:%s)(?: (?:%s)){0,3} ?[:.]?$".formatted(WORD, DETAIL));
     private static final Pattern IN_LABEL = Pattern.compile("(?iu)(?<![^ ])(?:%s)(?![^ :.,])".formatted(WORD));
+    private static final Pattern IN_AVERAGE = Pattern.compile("(?iu)" + AVERAGE);
 
     enum Kind {
+        LAYOUT,
         ARTICLE,
-        TOTAL,
-        /** Only its amount suggests a total, which can be a coincidence. */
+        /** An article whose SKU suggests a total, although its row does not. */
+        NAMED_LIKE_TOTAL,
+        /** Only its amount suggests a total, which is a common coincidence. */
         ADDS_UP,
-        DOUBTFUL
-    }
+        TOTAL,
+        /** A label without a matching sum, which is a total only if no article follows. */
+        FOOTER,
+        DOUBTFUL;
 
-    private record Sum(double amount, int rows) {
-        Sum plus(Sum other) {
-            return new Sum(amount + other.amount, rows + other.rows);
+        boolean isArticle() {
+            return this == ARTICLE || this == NAMED_LIKE_TOTAL || this == ADDS_UP;
         }
     }
 
     private final Columns columns;
-    /** The sums by the text of the currency cell. The empty text has the sum of all rows. */
-    private final Map<String, Sum> ofTable = new HashMap<>();
+    private final Currencies currencies;
+    private final Sums sums = new Sums();
+    private final Map<String, Double> lastAmounts = new HashMap<>();
+    private String lastCurrency = "";
 
-    private final Map<String, Sum> ofSection = new HashMap<>();
-
-    Totals(Columns columns) {
+    private Totals(Columns columns, Currencies currencies) {
         this.columns = columns;
+        this.currencies = currencies;
     }
 
     static boolean canBeLabel(String sku) {
         return IN_LABEL.matcher(Cell.text(sku).plain()).find();
     }
 
-    void startSection() {
-        ofSection.clear();
+    /** Returns the kind of each row, which is never {@link Kind#FOOTER}. */
+    static List<Kind> classify(List<Row> rows, Columns columns, Currencies currencies) {
+        var totals = new Totals(columns, currencies);
+        var kinds = new Kind[rows.size()];
+        var articles = new HashSet<String>();
+        int lastArticle = -1;
+        for (int i = 0; i < kinds.length; i++) {
+            kinds[i] = totals.next(rows.get(i));
+            if (kinds[i].isArticle()) {
+                articles.add(Skus.unescape(columns.cell(rows.get(i), Field.SKU).text()));
+                lastArticle = i;
+            }
+        }
+        for (int i = 0; i < kinds.length; i++) {
+            if (kinds[i] == Kind.TOTAL || kinds[i] == Kind.FOOTER) {
+                // An import replaces all prices of an article, so passing over one of its rows would delete that price.
+                String sku = columns.cell(rows.get(i), Field.SKU).text();
+                boolean isDoubtful =
+                        (!sku.isEmpty() && articles.contains(sku)) || (kinds[i] == Kind.FOOTER && i < lastArticle);
+                kinds[i] = isDoubtful ? Kind.DOUBTFUL : Kind.TOTAL;
+            }
+        }
+        return List.of(kinds);
     }
 
-    Kind next(Row row) {
-        Cell amount = columns.cell(row, Field.AMOUNT);
-        Cell cell = columns.cell(row, Field.CURRENCY);
-        String currency = cell.type() == Type.TEXT && !canBeLabel(cell.text()) ? cell.text() : "";
-        double number = Amounts.estimate(amount);
-        Set<String> keys = Set.copyOf(List.of("", currency));
-        int summed = keys.stream()
-                .mapToInt(it -> Math.max(summed(ofTable, it, number), summed(ofSection, it, number)))
-                .max()
-                .orElseThrow();
-        Kind kind = kind(row, !currency.isEmpty(), summed);
-        if (kind == Kind.TOTAL) {
-            startSection();
-        } else if (!Double.isNaN(number)) {
-            for (String key : keys) {
-                ofTable.merge(key, new Sum(number, 1), Sum::plus);
-                ofSection.merge(key, new Sum(number, 1), Sum::plus);
-            }
+    private Kind next(Row row) {
+        Cell cell = columns.cell(row, Field.AMOUNT);
+        Optional<CurrencyUnit> unit = currencies.find(columns.cell(row, Field.CURRENCY), cell);
+        String currency = unit.map(CurrencyUnit::getCode).orElse("");
+        double amount =
+                Amounts.estimate(cell, unit.map(CurrencyUnit::getDecimalPlaces).orElse(2));
+        Kind kind = columns.isLayout(row) ? Kind.LAYOUT : kind(row, currency, amount);
+        if (kind.isArticle()) {
+            sums.add(currency, amount);
+            lastAmounts.put(currency, amount);
+            lastCurrency = currency;
+        } else {
+            sums.startSection();
         }
         return kind;
     }
 
-    /** @param summed the number of rows above whose sum the amount is */
-    private Kind kind(Row row, boolean hasCurrency, int summed) {
+    private Kind kind(Row row, String currency, double amount) {
         Cell sku = columns.cell(row, Field.SKU);
+        Cell code = columns.cell(row, Field.CURRENCY);
+        boolean hasCurrency = code.type() == Type.TEXT && !code.equals(Cell.EMPTY) && !canBeLabel(code.text());
         boolean isFormula = columns.cell(row, Field.AMOUNT).isSum();
-        boolean isSum = isFormula || summed > 0;
+        boolean isDated = Stream.of(Field.FROM, Field.UNTIL)
+                .anyMatch(it -> columns.cell(row, it).text().chars().anyMatch(Character::isDigit));
+        int summed = sums.rowsThatAddUpTo(currency, amount);
+        if (sku.equals(Cell.EMPTY) || sku.type() == Type.MERGED) {
+            // With other dates or another currency, the row can continue the article above it.
+            boolean isSum = summed > 1 && (currency.isEmpty() || currency.equals(lastCurrency) || has(row, IN_LABEL));
+            return !isDated && (isFormula || isSum || has(row, LABEL)) ? Kind.TOTAL : Kind.DOUBTFUL;
+        }
         if (sku.text().startsWith("'")) {
             return Kind.ARTICLE;
         }
-        if (sku.equals(Cell.EMPTY) || sku.type() == Type.MERGED) {
-            boolean isLabelled = has(row, summed > 0 ? IN_LABEL : LABEL);
-            return isFormula || summed > 1 || isLabelled ? Kind.TOTAL : Kind.ARTICLE;
+        // Older exports do not mark articles that are named like a total.
+        boolean isExported = columns.areThoseOfExport() && hasCurrency && !isFormula;
+        if (!canBeLabel(sku.text())) {
+            if (isFormula) {
+                return !isDated && has(row, LABEL) ? Kind.TOTAL : Kind.DOUBTFUL;
+            }
+            return summed > 1 ? Kind.ADDS_UP : Kind.ARTICLE;
         }
-        if (LABEL.matcher(sku.plain()).matches()) {
-            return isSum || !hasCurrency ? Kind.TOTAL : Kind.DOUBTFUL;
+        boolean isLabel = LABEL.matcher(sku.plain()).matches();
+        boolean isAverage = IN_AVERAGE.matcher(sku.plain()).find();
+        boolean isTooLow = amount < lastAmounts.getOrDefault(currency, 0.0);
+        if (isExported || (!isLabel && !isAverage && !isFormula && summed == 0 && (isDated || isTooLow))) {
+            return Kind.NAMED_LIKE_TOTAL;
         }
-        if (isSum && canBeLabel(sku.text())) {
+        if (isDated) {
+            return Kind.DOUBTFUL;
+        }
+        if (!isLabel) {
             // Two articles in a row often have the same price.
-            return isFormula || summed > 1 ? Kind.TOTAL : Kind.DOUBTFUL;
+            return summed > (isFormula ? 0 : 1) ? Kind.TOTAL : Kind.DOUBTFUL;
         }
-        if (isFormula && has(row, LABEL)) {
+        if (isFormula || summed > 0 || (isAverage && sums.isMean(currency, amount))) {
             return Kind.TOTAL;
         }
-        return summed < 2 ? Kind.ARTICLE : isFormula ? Kind.DOUBTFUL : Kind.ADDS_UP;
+        return hasCurrency || isTooLow ? Kind.DOUBTFUL : Double.isNaN(amount) ? Kind.TOTAL : Kind.FOOTER;
     }
 
     private static boolean has(Row row, Pattern label) {
         return row.cells().values().stream()
                 .anyMatch(it -> label.matcher(it.plain()).find());
-    }
-
-    /** A spreadsheet adds the amounts before they are rounded, so its sum can differ by half a cent for each. */
-    private static int summed(Map<String, Sum> sums, String currency, double amount) {
-        Sum sum = sums.get(currency);
-        return sum != null && amount > 0 && Math.abs(sum.amount - amount) <= 0.005 * sum.rows + 1e-6 ? sum.rows : 0;
     }
 }

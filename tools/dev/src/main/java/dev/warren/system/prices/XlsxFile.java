@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -55,13 +56,10 @@ final class XlsxFile {
             // The library reports a malformed workbook with exceptions of many types.
             throw damaged(e);
         }
-        // A sheet of stock levels can have a SKU and an amount too.
-        if (tables.values().stream().anyMatch(XlsxFile::namesCurrency)) {
-            for (String name : List.copyOf(tables.keySet())) {
-                if (!namesCurrency(Objects.requireNonNull(tables.get(name)))) {
-                    tables.remove(name);
-                    notes.accept("Ignored sheet: \"%s\".".formatted(name));
-                }
+        for (var sheet : List.copyOf(tables.entrySet())) {
+            if (tables.size() > 1 && sheet.getValue().rows().isEmpty()) {
+                notes.accept("Ignored sheet: \"%s\".".formatted(sheet.getKey()));
+                tables.remove(sheet.getKey());
             }
         }
         if (tables.size() > 1) {
@@ -69,13 +67,6 @@ final class XlsxFile {
                     "the sheets %s all contain prices. Choose one with --sheet.".formatted(tables.keySet()));
         }
         return tables.values().stream().findFirst();
-    }
-
-    private static boolean namesCurrency(Table table) {
-        return table.headings().stream()
-                .map(Heading::of)
-                .anyMatch(
-                        it -> it.names(Heading.Field.CURRENCY) || !it.currency().isEmpty());
     }
 
     private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
@@ -161,8 +152,11 @@ final class XlsxFile {
                         fill(merge, below, headings.size());
                     }
                 }
-                boolean hasTitle = rows.lowerKey(candidate.getKey()) != null;
-                return Optional.of(new Table(headings, List.copyOf(below.values()), hasTitle, true));
+                String title = rows.headMap(candidate.getKey()).values().stream()
+                        .flatMap(it -> it.cells().values().stream())
+                        .map(Cell::plain)
+                        .collect(Collectors.joining("\n"));
+                return Optional.of(new Table(headings, List.copyOf(below.values()), title, true));
             }
         }
         return Optional.empty();

@@ -205,7 +205,7 @@ class XlsxFileTest {
     }
 
     @Test
-    void a_sheet_that_names_a_currency_wins_over_one_that_does_not() throws IOException {
+    void a_sheet_with_only_a_header_is_ignored() throws IOException {
         var prices = read(sheet -> {
             Worksheet stock = sheet.getWorkbook().newWorksheet("Stock");
             stock.value(0, 0, "SKU");
@@ -214,6 +214,19 @@ class XlsxFileTest {
 
         assertThat(prices).hasSize(2);
         assertThat(notes).contains("Ignored sheet: \"Stock\".");
+    }
+
+    @Test
+    void a_second_sheet_needs_a_choice_even_if_its_header_names_no_currency() {
+        assertRefused(
+                sheet -> {
+                    Worksheet other = sheet.getWorkbook().newWorksheet("Pots");
+                    other.value(0, 0, "SKU");
+                    other.value(0, 1, "Price");
+                    other.value(1, 0, "POT");
+                    other.value(1, 1, 9);
+                },
+                "Choose one with --sheet");
     }
 
     private static void number(Worksheet sheet, int column, double stored, String format) {
