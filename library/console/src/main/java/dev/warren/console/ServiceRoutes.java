@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The routes for this instance's health, queues and handlers. */
 final class ServiceRoutes {
@@ -26,6 +28,7 @@ final class ServiceRoutes {
     /**
      * @param millis a monotonic time, from which the page computes rates
      * @param pauses those of the whole service, by handler
+     * @param decider the name under which the decider is paused, or null if the service has handlers instead
      */
     private record Overview(
             long millis,
@@ -33,7 +36,8 @@ final class ServiceRoutes {
             Statistics.Totals totals,
             List<Statistics.Queue> queues,
             List<Statistics.Handler> handlers,
-            Map<String, ServicePauses.Pause> pauses) {}
+            Map<String, ServicePauses.Pause> pauses,
+            @Nullable String decider) {}
 
     private ServiceRoutes() {}
 
@@ -45,7 +49,8 @@ final class ServiceRoutes {
                 statistics.totals(),
                 statistics.queues(),
                 statistics.handlers(),
-                call.operations().handlers().map(it -> it.pauses().current()).orElse(Map.of()));
+                call.operations().pauses().map(ServicePauses::current).orElse(Map.of()),
+                call.operations().decider().orElse(null));
     }
 
     private static Object pause(Call call) throws SQLException, InterruptedException {
@@ -97,17 +102,21 @@ final class ServiceRoutes {
         if (!scope.equals("service") && !scope.equals("instance")) {
             throw Problem.invalid("scope must be service or instance but was " + scope);
         }
+        if (scope.equals("instance") && call.operations().decider().isPresent()) {
+            throw Problem.invalid("A decider is paused and resumed only in all instances. Use scope=service");
+        }
         return scope.equals("service");
     }
 
     private static ServicePauses pauses(Call call) {
-        return call.operations().handlers().orElseThrow().pauses();
+        return call.operations().pauses().orElseThrow();
     }
 
     private static String handler(Call call) {
         String name = call.parameters().text("name");
-        var names = call.operations().statistics().handlers().stream()
-                .map(Statistics.Handler::name)
+        var names = Stream.concat(
+                        call.operations().statistics().handlers().stream().map(Statistics.Handler::name),
+                        call.operations().decider().stream())
                 .toList();
         if (!names.contains(name)) {
             throw Problem.notFound("There is no handler %s; the handlers are %s".formatted(name, names));

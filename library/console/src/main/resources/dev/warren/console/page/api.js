@@ -1,4 +1,4 @@
-// The console's data source. Another page can pass the views its own object with the same methods.
+// The console's data source.
 import {query} from "./format.js";
 
 const READ_TIMEOUT_MILLIS = 15_000;
@@ -31,6 +31,11 @@ export function consoleApi(base) {
     body: JSON.stringify(parameters),
   });
 
+  return consoleSource(get, post);
+}
+
+/** Returns the data source for the functions `get(path, parameters)` and `post(path, parameters)`, which call the API. */
+export function consoleSource(get, post) {
   const one = (id) => `dead-letters/${encodeURIComponent(id)}`;
 
   return {

@@ -19,7 +19,7 @@ export const letterActions = (source, letter) => [
     perform: ({reason}) => source.discard(letter.id, reason),
   }), "danger"),
   button("Edit", () => edit(source, letter)),
-  source.forecast && button("Forecast", () => ask({
+  button("Forecast", () => ask({
     title: "Forecast a redrive",
     text: FORECAST,
     fields: force(),

@@ -1,4 +1,4 @@
-// The dead-letter views. The source has the methods of `deadLetters` in api.js; `forecast` is optional.
+// The dead-letter views. The source has the methods of `deadLetters` in api.js.
 // A page from a source that combines several services can have `warnings` about the services that it lacks.
 import {groupActions} from "./dead-letter-actions.js";
 import {deadLetterView, statusBadge} from "./dead-letter.js";
@@ -10,8 +10,8 @@ const STATUSES = {PARKED: "Parked", REDRIVEN: "Redriven", HANDLED: "Handled", DI
 
 /**
  * Returns the view, for `mount`, that the parameters select: {id}, {group}, {status} or none.
- * The context is {parameters, href(parameters), mayChange}, and optionally `correlation(id)` to link a correlation id.
- * If the source returns subjects, the context also has `link(path, parameters)`.
+ * The context is {parameters, href(parameters), link(path, parameters), mayChange}. It can also have `correlation(id)`
+ * to link a correlation id, and `searchForm()` if the page has no search field of its own.
  */
 export function deadLettersView(source, context) {
   const {id, group, status = "PARKED"} = context.parameters;
@@ -20,8 +20,8 @@ export function deadLettersView(source, context) {
   return status === "PARKED" ? groupsView(source, context) : statusView(source, context);
 }
 
-const top = ({parameters, href}, {warnings = []}) => [
-  heading("Dead letters", {about: "Messages that failed in every attempt. Parked ones are grouped by handler and cause."}),
+const top = ({parameters, href, searchForm}, {warnings = []}) => [
+  heading("Dead letters", {about: "Messages that failed in every attempt. Parked ones are grouped by handler and cause.", actions: searchForm?.()}),
   tabs("Status", Object.entries(STATUSES).map(([status, label]) =>
     ({label, href: href({status}), current: status === (parameters.status ?? "PARKED")}))),
   warnings.map((warning) => notice("warn", warning)),

@@ -1,37 +1,22 @@
-import {ask, checkbox, reasonField} from "./dialog.js";
 import {h} from "./dom.js";
 import {duration, number, rate} from "./format.js";
-import {badge, button, card, detail, empty, heading, notice, table, time} from "./parts.js";
+import {badge, card, detail, empty, heading, notice, table} from "./parts.js";
+import {deciderButton, pauseButton, pausedBy, pauseOf, resumeButton} from "./pause.js";
 import {recentRate} from "./rates.js";
 
 export function handlersView(source, {mayChange}) {
-  const pause = (name) => ask({
-    title: `Pause ${name}?`,
-    text: "All instances stop the handler within five seconds, and keep it paused after a restart. Its messages wait.",
-    fields: [reasonField(), checkbox("Only this instance, until it restarts", "here")],
-    confirm: "Pause",
-    perform: (form) => source.pause(name, "here" in form ? "instance" : "service", form.reason),
-  });
-  const resume = (name, isEverywhere) => ask({
-    title: `Resume ${name}?`,
-    text: `${isEverywhere ? "All instances handle" : "This instance handles"} the waiting messages again within 15 seconds.`,
-    confirm: "Resume",
-    perform: () => source.resume(name, isEverywhere ? "service" : "instance"),
-  });
-
-  function handlerTable({handlers, health, queues, readings, pauses}) {
-    const pauseOf = ({name}) => Object.hasOwn(pauses, name) && pauses[name];
-    const pausedBy = (handler) => {
-      const it = pauseOf(handler);
-      return it ? detail([`Paused in all instances by ${it.actor}, `, time(it.since), it.reason && `: ${it.reason}`])
-        : state(handler) === "paused" && detail("Paused in this instance only");
+  function handlerTable(overview) {
+    const {handlers, health, queues, readings} = overview;
+    const pause = (handler) => {
+      const it = pauseOf(overview, handler.name);
+      return it ? pausedBy(it) : state(handler) === "paused" && detail("Paused in this instance only");
     };
     const state = (handler) => health.handlers[handler.name];
     const calls = ({name}) => recentRate(readings, (it) => it.handlers.find((other) => other.name === name)?.calls ?? 0);
     const waiting = (handler) => queues.find((queue) => queue.name === handler.queue)?.messages;
     const known = (value, format) => (value == null ? "–" : format(value));
     return table([
-      {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it)), pausedBy(it)]},
+      {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it)), pause(it)]},
       {title: "State", kind: "short", cell: (it) => stateBadge(state(it), isOpen(health.circuitBreakers?.[`handler ${it.name}`]), health)},
       {title: "Calls/s", kind: "number", cell: (it) => known(isSaga(it) ? null : calls(it), rate)},
       {title: "Calls", kind: "number", cell: (it) => known(isSaga(it) ? null : it.calls, number)},
@@ -40,8 +25,16 @@ export function handlersView(source, {mayChange}) {
       {title: "Failed attempts", kind: "number", cell: (it) => it.failures ? badge(number(it.failures), "warn") : "0"},
       {title: "In queue", kind: "number", cell: (it) => known(waiting(it), number)},
       mayChange && {title: "Actions", kind: "buttons", cell: (it) => state(it) === "paused"
-        ? button("Resume", () => resume(it.name, pauseOf(it)), "primary") : button("Pause", () => pause(it.name))},
+        ? resumeButton(source, it.name, pauseOf(overview, it.name)) : pauseButton(source, it.name)},
     ], handlers, (it) => it.name);
+  }
+
+  function deciderRow(overview) {
+    const pause = pauseOf(overview, overview.decider);
+    return h("ul", {class: "rows"}, h("li", null,
+      h("div", null, h("strong", null, overview.decider), pause ? pausedBy(pause) : detail("A decider consumes all events of this service.")),
+      h("span", null, stateBadge(pause ? "paused" : "up", false, overview.health)),
+      mayChange && deciderButton(source, overview)));
   }
 
   return {
@@ -51,7 +44,7 @@ export function handlersView(source, {mayChange}) {
       heading("Handlers", {about: "Calls in this instance since it started. Each failed attempt leads to a retry or a dead letter."}),
       overview.health.consuming !== "yes" && notice("bad", `This instance is not consuming: ${overview.health.consuming.replace(/^no: /, "")}`),
       card(null, overview.handlers.length ? handlerTable(overview)
-        : empty("No handlers", "This service only publishes events, or uses a decider.", "handler")),
+        : overview.decider ? deciderRow(overview) : empty("No handlers", "This service only publishes events.", "handler")),
       limits(overview.health),
     ],
   };
