@@ -17,5 +17,6 @@ public enum CancellationReason {
     CREDIT_TIMEOUT,
     PAYMENT_TIMEOUT,
     PAYMENT_DECLINED,
+    /** On request: of the customer, or of staff if the event has {@code byStaff}. */
     BY_CUSTOMER
 }

@@ -104,23 +104,52 @@ public sealed interface OrderEvent extends Event {
         }
     }
 
-    /** The order was confirmed because its payment was captured. */
-    record OrderConfirmed(OrderId orderId, UserId userId, Money total) implements OrderEvent {
+    /**
+     * The order was confirmed because its payment was captured.
+     *
+     * @param items the ordered items, whose sum is the total; null in events of earlier releases
+     */
+    record OrderConfirmed(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            @Nullable List<OrderItem> items) implements OrderEvent {
         public OrderConfirmed {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("total", total);
+            if (items != null) {
+                Checks.sumOfItems(total, OrderItem.total(items));
+                items = List.copyOf(items);
+            }
+        }
+
+        public OrderConfirmed(OrderId orderId, UserId userId, Money total) {
+            this(orderId, userId, total, null);
         }
     }
 
-    /** The order was cancelled. Any reserved credit will be released, and any captured payment refunded. */
-    record OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason)
-            implements OrderEvent {
+    /**
+     * The order was cancelled. Any reserved credit will be released, and any captured payment refunded.
+     *
+     * @param byStaff true if support or an operator cancelled it, otherwise null. The reason is then
+     *     {@link CancellationReason#BY_CUSTOMER}, because this version of the event cannot gain a reason.
+     */
+    record OrderCancelled(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            CancellationReason reason,
+            @Nullable Boolean byStaff) implements OrderEvent {
         public OrderCancelled {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.positive("total", total);
             Checks.present("reason", reason);
+        }
+
+        public OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason) {
+            this(orderId, userId, total, reason, null);
         }
     }
 
@@ -154,15 +183,27 @@ public sealed interface OrderEvent extends Event {
         }
     }
 
-    /** An order with a total of zero was cancelled. There is nothing to release or refund. */
-    record FreeOrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason)
-            implements OrderEvent {
+    /**
+     * An order with a total of zero was cancelled. There is nothing to release or refund.
+     *
+     * @param byStaff as in {@link OrderCancelled}
+     */
+    record FreeOrderCancelled(
+            OrderId orderId,
+            UserId userId,
+            Money total,
+            CancellationReason reason,
+            @Nullable Boolean byStaff) implements OrderEvent {
 
         public FreeOrderCancelled {
             Checks.present("orderId", orderId);
             Checks.present("userId", userId);
             Checks.zero("total", total);
             Checks.present("reason", reason);
+        }
+
+        public FreeOrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason) {
+            this(orderId, userId, total, reason, null);
         }
     }
 }

@@ -85,6 +85,15 @@ class AnyEventTest {
                         .as((order, user, items, method, country) ->
                                 new OrderPlaced(order, user, items, OrderItem.total(items), method, country));
             }
+            if (type.eventClass() == OrderEvent.OrderConfirmed.class) {
+                return Combinators.combine(
+                                uuids().map(OrderId::new),
+                                uuids().map(UserId::new),
+                                orders(),
+                                Arbitraries.of(true, false))
+                        .as((order, user, items, hasItems) -> new OrderEvent.OrderConfirmed(
+                                order, user, OrderItem.total(items), hasItems ? items : null));
+            }
             if (type.eventClass() == OrderEvent.FreeOrderConfirmed.class) {
                 return Combinators.combine(
                                 uuids().map(OrderId::new),
@@ -119,7 +128,7 @@ class AnyEventTest {
                 case "name", "providerReference" -> texts(200).asGeneric();
                 case "until" -> Arbitraries.longs().between(0, 1L << 42).map(Instant::ofEpochMilli);
                 case "email" -> emails().asGeneric();
-                case "waived" -> Arbitraries.<Object>just(true).injectNull(0.5);
+                case "waived", "byStaff" -> Arbitraries.<Object>just(true).injectNull(0.5);
                 case String name
                 when name.equals("total") && component.getDeclaringRecord() == OrderEvent.FreeOrderCancelled.class ->
                     CURRENCY.map(Money::zero);

@@ -4,11 +4,12 @@ import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
 import dev.warren.notifications.domain.NotificationInput.OrderCancelled;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
-import dev.warren.notifications.domain.NotificationInput.OrderNews;
 import dev.warren.notifications.domain.NotificationInput.PaymentNews;
+import java.util.List;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param total of the order, or of the refund
  * @param reason of a cancellation; otherwise null
+ * @param byStaff whether support or an operator cancelled the order
+ * @param items of a confirmation whose event lists them; otherwise empty
  */
 public record Notice(
         NotificationId id,
@@ -25,19 +28,47 @@ public record Notice(
         Topic topic,
         Channel channel,
         Money total,
-        @Nullable CancellationReason reason) {
+        @Nullable CancellationReason reason,
+        boolean byStaff,
+        List<OrderItem> items) {
 
-    public static Notice of(OrderConfirmed order, Channel channel) {
-        return of(order, Topic.ORDER_CONFIRMED, channel, null);
+    public Notice(
+            NotificationId id,
+            OrderId orderId,
+            UserId userId,
+            Topic topic,
+            Channel channel,
+            Money total,
+            @Nullable CancellationReason reason) {
+        this(id, orderId, userId, topic, channel, total, reason, false, List.of());
     }
 
-    public static Notice of(OrderCancelled order, Channel channel) {
-        return of(order, Topic.ORDER_CANCELLED, channel, order.reason());
-    }
-
-    private static Notice of(OrderNews order, Topic topic, Channel channel, @Nullable CancellationReason reason) {
+    public static Notice of(OrderConfirmed it, Channel channel) {
+        var topic = Topic.ORDER_CONFIRMED;
         return new Notice(
-                id(order.orderId(), topic), order.orderId(), order.userId(), topic, channel, order.total(), reason);
+                id(it.orderId(), topic),
+                it.orderId(),
+                it.userId(),
+                topic,
+                channel,
+                it.total(),
+                null,
+                false,
+                it.items());
+    }
+
+    public static Notice of(OrderCancelled it, Channel channel) {
+        var topic = Topic.ORDER_CANCELLED;
+        return new Notice(
+                id(it.orderId(), topic),
+                it.orderId(),
+                it.userId(),
+                topic,
+                channel,
+                it.total(),
+                it.reason(),
+                it.byStaff(),
+                List.of());
     }
 
     static Notice of(PaymentNews news, Channel channel) {
@@ -53,7 +84,7 @@ public record Notice(
 
     /** Under an id of its own, or the recipient's side would drop it as one that it has. */
     Notice again(Topic copy) {
-        return new Notice(id(orderId, copy), orderId, userId, copy, channel, total, reason);
+        return new Notice(id(orderId, copy), orderId, userId, copy, channel, total, reason, byStaff, items);
     }
 
     public static NotificationId id(OrderId order, Topic topic) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each input to the notifications that it is about; {@link NotificationTable} decides what becomes of each. */
@@ -40,11 +41,17 @@ public final class NotificationDecider implements Decider<UserId, Recipient, Not
             case UserEvent.UserUpdated it ->
                 new ContactHeard(it.userId(), new Contact.Known(it.name(), it.email(), sequence));
             case UserEvent.UserErased it -> new UserErased(it.userId());
-            case OrderEvent.OrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
-            case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total(), it.reason());
-            case OrderEvent.FreeOrderConfirmed it -> new OrderConfirmed(it.orderId(), it.userId(), it.total());
+            case OrderEvent.OrderConfirmed it ->
+                new OrderConfirmed(
+                        it.orderId(), it.userId(), it.total(), Objects.requireNonNullElse(it.items(), List.of()));
+            case OrderEvent.OrderCancelled it ->
+                new OrderCancelled(
+                        it.orderId(), it.userId(), it.total(), it.reason(), Boolean.TRUE.equals(it.byStaff()));
+            case OrderEvent.FreeOrderConfirmed it ->
+                new OrderConfirmed(it.orderId(), it.userId(), it.total(), it.items());
             case OrderEvent.FreeOrderCancelled it ->
-                new OrderCancelled(it.orderId(), it.userId(), it.total(), it.reason());
+                new OrderCancelled(
+                        it.orderId(), it.userId(), it.total(), it.reason(), Boolean.TRUE.equals(it.byStaff()));
             case PaymentStep.PaymentSettling it -> news(it, Topic.Kind.PAYMENT_SETTLING, sequence);
             case PaymentStep.RefundSucceeded it -> news(it, Topic.Kind.REFUND_SUCCEEDED, sequence);
             case PaymentStep.RefundFailed it -> news(it, Topic.Kind.REFUND_FAILED, sequence);

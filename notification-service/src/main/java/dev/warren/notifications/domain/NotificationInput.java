@@ -3,7 +3,9 @@ package dev.warren.notifications.domain;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.NotificationId;
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
+import java.util.List;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 
@@ -52,10 +54,21 @@ public sealed interface NotificationInput {
         Money total();
     }
 
-    record OrderConfirmed(OrderId orderId, UserId userId, Money total) implements OrderNews {}
+    /** @param items empty if the event does not list them */
+    record OrderConfirmed(OrderId orderId, UserId userId, Money total, List<OrderItem> items) implements OrderNews {
 
-    record OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason)
-            implements OrderNews {}
+        public OrderConfirmed(OrderId orderId, UserId userId, Money total) {
+            this(orderId, userId, total, List.of());
+        }
+    }
+
+    record OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason, boolean byStaff)
+            implements OrderNews {
+
+        public OrderCancelled(OrderId orderId, UserId userId, Money total, CancellationReason reason) {
+            this(orderId, userId, total, reason, false);
+        }
+    }
 
     /** It is time to try again, or to give up. */
     record DeadlinePassed(OrderId orderId, UserId userId, Topic topic) implements AboutMail {}

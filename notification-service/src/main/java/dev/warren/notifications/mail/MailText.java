@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.joining;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.notifications.domain.Notice;
@@ -11,16 +11,22 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The words of one mail. */
 public record MailText(String subject, String plain, String html) {
 
-    private static final Set<String> KNOWN = Set.of("name", "order", "total", "payment", "reason");
+    private static final Set<String> KNOWN = Set.of("name", "order", "total", "payment", "reason", "items");
+
+    private static final String PLAIN_ITEM = "%s x %s: %s\n";
+    private static final String HTML_ITEM =
+            "<tr><td style=\"padding:4px 24px 4px 0\">%s &times; %s</td><td style=\"padding:4px 0\">%s</td></tr>\n";
 
     /** Read when the service starts, so that a broken one is found then. */
     private static final List<Templates> TEMPLATES =
@@ -60,16 +66,26 @@ public record MailText(String subject, String plain, String html) {
                         ? "there is nothing to pay"
                         : "we have received your payment of " + notice.total(),
                 "reason",
-                notice.reason() == null ? "" : inWords(notice.reason()));
+                notice.reason() == null ? "" : inWords(notice.reason(), notice.byStaff()),
+                "items",
+                items(notice, PLAIN_ITEM, sku -> sku));
         var templates = TEMPLATES.get(notice.topic().kind().ordinal());
-        var escaped = values.entrySet().stream().collect(toMap(Map.Entry::getKey, value -> escape(value.getValue())));
+        var escaped = new HashMap<>(values);
+        escaped.replaceAll((placeholder, value) -> escape(value));
+        escaped.put("items", items(notice, HTML_ITEM, MailText::escape));
         return new MailText(
                 templates.subject().fill(values).strip(),
                 templates.plain().fill(values),
                 templates.html().fill(escaped));
     }
 
-    private static String inWords(CancellationReason reason) {
+    private static String items(Notice notice, String line, UnaryOperator<String> text) {
+        return notice.items().stream()
+                .map(it -> line.formatted(it.quantity(), text.apply(it.sku()), it.price()))
+                .collect(joining());
+    }
+
+    private static String inWords(CancellationReason reason, boolean byStaff) {
         return switch (reason) {
             case UNKNOWN_USER -> "We could not find your account.";
             case INSUFFICIENT_CREDIT -> "Your available credit does not cover the order.";
@@ -77,7 +93,10 @@ public record MailText(String subject, String plain, String html) {
             case CREDIT_TIMEOUT -> "We could not check your credit in time.";
             case PAYMENT_TIMEOUT -> "Your payment could not be completed in time.";
             case PAYMENT_DECLINED -> "Your payment was declined.";
-            case BY_CUSTOMER -> "You asked us to cancel it.";
+            case BY_CUSTOMER ->
+                byStaff
+                        ? "We have cancelled it. If you did not expect this, please contact us."
+                        : "You asked us to cancel it.";
         };
     }
 

@@ -48,6 +48,8 @@ final class NotificationRows {
                             "text",
                             it -> it.notice().total().getCurrencyUnit().getCode()),
                     fixed("cancellation_reason", "text", it -> it.notice().reason()),
+                    fixed("cancelled_by_staff", "boolean", it -> it.notice().byStaff()),
+                    fixed("items", "text", it -> StoredItems.write(it.notice().items())),
                     column("status", "text", NotificationStatus::of),
                     column("failure", "text", it -> it instanceof Failed failed ? failed.reason() : null),
                     column("attempts", "int", it -> it instanceof Sending sending ? sending.attempts() : null),
@@ -123,6 +125,8 @@ final class NotificationRows {
                 topic(row),
                 Channel.valueOf(row.text("channel")),
                 Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor")),
-                reason == null ? null : CancellationReason.valueOf(reason));
+                reason == null ? null : CancellationReason.valueOf(reason),
+                row.flag("cancelled_by_staff"),
+                StoredItems.read(row.text("items")));
     }
 }

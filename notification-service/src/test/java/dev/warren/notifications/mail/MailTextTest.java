@@ -1,17 +1,27 @@
 package dev.warren.notifications.mail;
 
+import static dev.warren.events.CancellationReason.BY_CUSTOMER;
+import static dev.warren.notifications.Fixtures.ADA;
+import static dev.warren.notifications.Fixtures.ORDER;
+import static dev.warren.notifications.Fixtures.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Channel;
+import dev.warren.events.OrderEvent;
+import dev.warren.events.OrderItem;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notice;
+import dev.warren.notifications.domain.NotificationDecider;
+import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.SendMail;
 import dev.warren.notifications.domain.Topic;
 import dev.warren.notifications.mail.MailText.TextTemplate;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +61,52 @@ class MailTextTest {
         assertThat(MailText.of(notice, "Ada").plain())
                 .contains("nothing to pay")
                 .doesNotContain("payment");
+    }
+
+    @Test
+    void only_a_customer_who_cancelled_is_told_that_they_asked_for_it() {
+        var zero = Money.parse("JPY 0");
+
+        assertThat(mailAbout(new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, BY_CUSTOMER))
+                        .plain())
+                .contains("You asked us");
+        for (Object event : List.of(
+                new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, BY_CUSTOMER, true),
+                new OrderEvent.FreeOrderCancelled(ORDER, ADA, zero, BY_CUSTOMER, true))) {
+            var text = mailAbout(event);
+            assertThat(List.of(text.plain(), text.html()))
+                    .allSatisfy(it ->
+                            assertThat(it).contains("We have cancelled it").doesNotContain("You asked"));
+        }
+    }
+
+    @Test
+    void a_confirmation_lists_the_items_as_text() {
+        var items = List.of(
+                new OrderItem("<b>{name}</b> 100%s", 1200, Money.parse("EUR 0.01")),
+                new OrderItem("CUP", 1, Money.parse("EUR 30.50")));
+        var sample = List.of(new OrderItem("SAMPLE", 2, Money.parse("EUR 0")));
+
+        var text = mailAbout(new OrderEvent.OrderConfirmed(ORDER, ADA, TOTAL, items));
+
+        assertThat(text.plain())
+                .contains("\n1200 x <b>{name}</b> 100%s: EUR 12.00\n1 x CUP: EUR 30.50\nTotal: EUR 42.50");
+        assertThat(text.html())
+                .contains("1200 &times; &lt;b&gt;{name}&lt;/b&gt;", "EUR 30.50")
+                .doesNotContain("<b>");
+        assertThat(mailAbout(new OrderEvent.FreeOrderConfirmed(ORDER, ADA, sample, Money.parse("EUR 0"), "DE"))
+                        .plain())
+                .contains("2 x SAMPLE: EUR 0.00");
+        assertThat(mailAbout(new OrderEvent.OrderConfirmed(ORDER, ADA, TOTAL)).plain())
+                .contains(ORDER + "\nTotal: ");
+    }
+
+    private static MailText mailAbout(Object event) {
+        var input = new NotificationDecider(Channel.EMAIL, Fixtures.ADDRESS_DEADLINE).toInput(event, 3);
+        var notice = input instanceof NotificationInput.OrderConfirmed it
+                ? Notice.of(it, Channel.EMAIL)
+                : Notice.of((NotificationInput.OrderCancelled) input, Channel.EMAIL);
+        return MailText.of(notice, "Ada");
     }
 
     @Test

@@ -27,6 +27,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.events.CancellationReason;
+import dev.warren.events.Channel;
+import dev.warren.events.OrderItem;
 import dev.warren.events.UserId;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
@@ -93,6 +96,21 @@ class RecipientStatesIT {
     void what_is_saved_is_loaded_again(Recipient recipient) throws SQLException {
         save(null, recipient);
         assertThat(load(CONFIRMED)).isEqualTo(recipient);
+    }
+
+    @Test
+    void the_items_and_who_cancelled_are_kept_for_a_later_attempt() throws SQLException {
+        var items = List.of(new OrderItem("茶\"\\,{}", 1, Fixtures.TOTAL));
+        var confirmed = new OrderConfirmed(ORDER, ADA, Fixtures.TOTAL, items);
+        var cancelled =
+                new NotificationInput.OrderCancelled(ORDER, ADA, Fixtures.TOTAL, CancellationReason.BY_CUSTOMER, true);
+
+        var saved = save(
+                null,
+                adaWithoutAddress(
+                        waiting(Notice.of(confirmed, Channel.EMAIL)), waiting(Notice.of(cancelled, Channel.EMAIL))));
+
+        assertThat(load(CONFIRMED)).isEqualTo(saved);
     }
 
     @ParameterizedTest

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param paymentMethod the payment provider's token; {@code none} if the total is zero
  * @param deliveryCountry an ISO 3166-1 alpha-2 code; {@code ZZ} if the country is unknown
  * @param reason why the order was cancelled; null unless it is cancelled
+ * @param cancelledByStaff whether support or an operator cancelled the order; the reason is then {@code BY_CUSTOMER}
  * @param settled whether the order is confirmed or cancelled and no credit release or refund is pending
  * @param waitingFor what the order is waiting for: {@code credit}, {@code payment}, {@code customer}, {@code bank},
  *     {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
@@ -40,6 +41,7 @@ record OrderView(
         String deliveryCountry,
         OrderStatus status,
         @Nullable CancellationReason reason,
+        boolean cancelledByStaff,
         boolean settled,
         @Nullable String waitingFor,
         @Nullable Instant deadline,
@@ -58,6 +60,7 @@ record OrderView(
                 placed.deliveryCountry(),
                 order.status(),
                 order instanceof Cancelled cancelled ? cancelled.reason() : null,
+                order instanceof Cancelled cancelled && cancelled.byStaff(),
                 order.isSettled(),
                 waitingFor(order),
                 order instanceof Open open ? open.deadline() : null,

@@ -76,15 +76,21 @@ public sealed interface Order {
         }
     }
 
-    record Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding)
+    /** @param byStaff whether support or an operator made the request that {@code BY_CUSTOMER} stands for */
+    record Cancelled(
+            Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff)
             implements Order {
 
+        public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {
+            this(purchase, progress, reason, outstanding, false);
+        }
+
         Cancelled again(Instant now) {
-            return new Cancelled(purchase, progress.next(now), reason, outstanding);
+            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff);
         }
 
         Cancelled noted(Outstanding left, Instant now) {
-            return new Cancelled(purchase, progress.noted(now), reason, left);
+            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff);
         }
     }
 

@@ -89,7 +89,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
-                    case CancelOrder wish -> cancel(it, BY_CUSTOMER, RELEASE, now);
+                    case CancelOrder wish -> cancelByStaff(it, RELEASE, now);
                     case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE, now);
                     case FulfillOrder wish -> notConfirmed(it);
                     case ResendRequest wish -> say(it.again(now), it.purchase().placed());
@@ -107,7 +107,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentDeclined answer -> cancel(it, PAYMENT_DECLINED, RELEASE, now);
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
-                    case CancelOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+                    case CancelOrder wish -> cancelByStaff(it, RELEASE_AND_REFUND, now);
                     case CancelOwnOrder wish -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
                     case FulfillOrder wish -> notConfirmed(it);
                     case ResendRequest wish -> say(it.again(now), paymentRequested(it.purchase()));
@@ -124,7 +124,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentCaptured again -> ignore();
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case DeadlinePassed late -> ignore();
-                    case CancelOrder wish -> cancelConfirmed(it, now);
+                    case CancelOrder wish -> cancelByStaff(it, owedFor(it), now);
                     case CancelOwnOrder wish -> cancelIfAllowed(it, wish.window(), now);
                     case FulfillOrder wish -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
                     case ResendRequest wish -> nothingToResend(it);
@@ -199,7 +199,11 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         var order = it.purchase();
         return say(
                 new Confirmed(order, it.progress().next(now)),
-                new OrderConfirmed(order.id(), order.userId(), order.total()));
+                new OrderConfirmed(
+                        order.id(),
+                        order.userId(),
+                        order.total(),
+                        order.placed().items()));
     }
 
     private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
@@ -219,18 +223,13 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         // Until it is fulfilled, the last change of a confirmed order is its confirmation.
         Instant end = window == null ? Instant.MAX : it.progress().updatedAt().plus(window);
         return now.isBefore(end)
-                ? cancelConfirmed(it, now)
+                ? cancel(it, BY_CUSTOMER, owedFor(it), now)
                 : Decision.reject("order %s could be cancelled until %s; ask the shop's support to cancel it"
                         .formatted(it.id(), end));
     }
 
-    private static Decision<Order, Void> cancelConfirmed(Confirmed it, Instant now) {
-        var order = it.purchase();
-        return order.isFree()
-                ? say(
-                        new Cancelled(order, it.progress().next(now), BY_CUSTOMER, NOTHING),
-                        new FreeOrderCancelled(order.id(), order.userId(), order.total(), BY_CUSTOMER))
-                : cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
+    private static Outstanding owedFor(Confirmed it) {
+        return it.purchase().isFree() ? NOTHING : RELEASE_AND_REFUND;
     }
 
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
@@ -238,10 +237,17 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         return say(cancelled, cancellation(cancelled));
     }
 
-    /** Not for a free order, because the event requires a positive total. */
-    private static OrderCancelled cancellation(Cancelled it) {
+    private static Decision<Order, Void> cancelByStaff(Order it, Outstanding left, Instant now) {
+        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true);
+        return say(cancelled, cancellation(cancelled));
+    }
+
+    private static OrderEvent cancellation(Cancelled it) {
         var order = it.purchase();
-        return new OrderCancelled(order.id(), order.userId(), order.total(), it.reason());
+        Boolean byStaff = it.byStaff() ? Boolean.TRUE : null;
+        return order.isFree()
+                ? new FreeOrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff)
+                : new OrderCancelled(order.id(), order.userId(), order.total(), it.reason(), byStaff);
     }
 
     /**

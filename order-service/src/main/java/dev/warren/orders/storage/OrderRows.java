@@ -68,6 +68,10 @@ final class OrderRows {
                             "outstanding",
                             "text",
                             it -> it instanceof Cancelled cancelled ? cancelled.outstanding() : null),
+                    column(
+                            "cancelled_by_staff",
+                            "boolean",
+                            it -> it instanceof Cancelled cancelled && cancelled.byStaff()),
                     column("sequence", "bigint", it -> it.progress().sequence()),
                     column("deadline", "timestamptz", it -> it instanceof Open open ? open.deadline() : null),
                     column(
@@ -106,7 +110,8 @@ final class OrderRows {
                         purchase,
                         progress,
                         CancellationReason.valueOf(row.text("reason")),
-                        Outstanding.valueOf(row.text("outstanding")));
+                        Outstanding.valueOf(row.text("outstanding")),
+                        row.flag("cancelled_by_staff"));
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,

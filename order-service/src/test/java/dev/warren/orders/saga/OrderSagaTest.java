@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
@@ -40,6 +41,7 @@ import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +78,29 @@ class OrderSagaTest {
     }
 
     @Test
+    void the_confirmation_lists_the_items() {
+        given(anOrderAwaitingPayment())
+                .when(new OrderInput.PaymentCaptured(ORDER, USER, TOTAL))
+                .expectEvents(new OrderConfirmed(ORDER, USER, TOTAL, Fixtures.ITEMS));
+    }
+
+    @Test
+    void a_cancellation_by_staff_is_marked_in_every_state_and_when_it_is_resent() {
+        var event = new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER, true);
+        for (Order order : List.of(anOrderAwaitingCredit(), anOrderAwaitingPayment(), aConfirmedOrder())) {
+            given(order).when(new CancelOrder(ORDER)).expectEvents(event);
+        }
+        given(new Cancelled(aPurchase(), Fixtures.after(2), BY_CUSTOMER, Outstanding.RELEASE, true))
+                .when(new OrderInput.ResendRequest(ORDER))
+                .expectState(new Cancelled(
+                        aPurchase(), new Progress(3, START, LATER), BY_CUSTOMER, Outstanding.RELEASE, true))
+                .expectEvents(event);
+    }
+
+    @Test
     void a_customer_can_cancel_a_confirmed_order_which_is_settled_once_credit_and_money_are_back() {
         given(aConfirmedOrder())
-                .when(new CancelOrder(ORDER))
+                .when(new OrderInput.CancelOwnOrder(ORDER, null))
                 .expectState(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))
                 .expectPublished(new PublishedEvent(new OrderCancelled(ORDER, USER, TOTAL, BY_CUSTOMER), 4, LATER));
         given(cancelled(4, BY_CUSTOMER, RELEASE_AND_REFUND))

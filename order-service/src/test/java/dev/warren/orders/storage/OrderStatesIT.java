@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
@@ -29,6 +30,7 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
+import dev.warren.orders.saga.Outstanding;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -73,6 +75,8 @@ class OrderStatesIT {
                         aPurchase(ORDER, USER, List.of(new OrderItem("茶\"\\,{}", 1, Money.parse("JPY 1"))), null)),
                 anOrderAwaitingPayment(),
                 aConfirmedOrder(),
+                new Order.Cancelled(
+                        aPurchase(), Fixtures.after(2), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true),
                 Fixtures.aRefusedOrder(),
                 Fixtures.anOrderWithoutAnAnswerAboutCredit(),
                 Fixtures.aDeclinedOrder(),
