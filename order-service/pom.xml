@@ -52,12 +52,6 @@
             <groupId>dev.warren</groupId>
             <artifactId>warren-settings</artifactId>
         </dependency>
-        <!-- The live page uses its scripts and styles. Its own routes need the Micronaut starter, which is absent here. -->
-        <dependency>
-            <groupId>dev.warren</groupId>
-            <artifactId>warren-console</artifactId>
-            <scope>runtime</scope>
-        </dependency>
         <dependency>
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-core</artifactId>

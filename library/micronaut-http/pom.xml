@@ -23,6 +23,11 @@
             <groupId>dev.warren</groupId>
             <artifactId>messaging</artifactId>
         </dependency>
+        <!-- The console's own controller needs the Micronaut starter, so only dev.warren.edge.console serves it here. -->
+        <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-console</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.micronaut</groupId>
             <artifactId>micronaut-http-server-netty</artifactId>

@@ -2,6 +2,7 @@ package dev.warren.console;
 
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.search.Search;
+import dev.warren.messaging.search.SearchIndex.Table;
 import dev.warren.messaging.search.WaitingMessage;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -10,7 +11,9 @@ import java.util.List;
 /** The search by subject, saga key, message id or correlation id. */
 final class SearchRoutes {
 
-    static final List<Route> ALL = List.of(new Route("GET search", SearchRoutes::search, "q"));
+    static final List<Route> ALL = List.of(
+            new Route("GET search", call -> search(call, Table.values()), "q"),
+            new Route("GET dead-letters/search", SearchRoutes::deadLetters, "q"));
 
     private record Found(
             List<DeadLetterRoutes.Listed> deadLetters,
@@ -20,8 +23,14 @@ final class SearchRoutes {
 
     private SearchRoutes() {}
 
-    private static Found search(Call call) throws SQLException {
-        Search.Result result = call.operations().search().find(call.parameters().text("q"));
+    /** A page can poll this under load, because it does not touch the outbox. */
+    private static Page<DeadLetterRoutes.Listed> deadLetters(Call call) throws SQLException {
+        Found found = search(call, Table.DEAD_LETTERS);
+        return new Page<>(found.deadLetters(), null, found.warnings());
+    }
+
+    private static Found search(Call call, Table... tables) throws SQLException {
+        Search.Result result = call.operations().search().find(call.parameters().text("q"), List.of(tables));
         var warnings = new ArrayList<String>();
         if (!result.isComplete()) {
             warnings.add(Page.INDEXING);

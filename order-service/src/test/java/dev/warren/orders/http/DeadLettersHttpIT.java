@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.TestClient.Answer;
+import dev.warren.orders.OrderService;
 import dev.warren.orders.RunningOrderService;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 class DeadLettersHttpIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String CONSOLE = "/page/api/console/";
 
     @AutoClose
     private final RunningOrderService service = RunningOrderService.start(2, Map.of());
@@ -67,6 +70,76 @@ class DeadLettersHttpIT {
 
     private String statusOf(String order) {
         return service.get("/orders/" + order).json().get("status").asText();
+    }
+
+    @Test
+    void the_console_finds_a_dead_letter_by_its_order_and_refuses_an_unknown_parameter() {
+        String order = UUID.randomUUID().toString();
+        service.say("payment.captured.v1", UUID.randomUUID().toString(), order, "[]".getBytes(StandardCharsets.UTF_8));
+
+        JsonNode found = await().until(
+                        () -> service.get(CONSOLE + "dead-letters/search?q=" + order)
+                                .json(200)
+                                .get("items"),
+                        it -> it.size() == 1);
+
+        assertThat(found.at("/0/subject").asText()).isNotEmpty();
+        assertThat(service.get(CONSOLE + "dead-letters?typ=x")
+                        .json(400)
+                        .get("detail")
+                        .asText())
+                .contains("no parameter typ");
+        service.post(CONSOLE + "dead-letters/" + found.at("/0/id").asText() + "/discard", "{\"reason\":\"found\"}")
+                .json(200);
+    }
+
+    @Test
+    void a_pause_holds_the_events_and_deadlines_of_all_instances_while_orders_are_still_accepted() {
+        String queue = OrderService.PARTICIPANT.queue();
+        String everywhere = "{\"name\":\"order-service\",\"scope\":\"service\"}";
+        assertThat(service.post(CONSOLE + "handlers/pause", "{\"name\":\"order-service\"}")
+                        .json(400)
+                        .get("detail")
+                        .asText())
+                .contains("scope=service");
+        String answered;
+        String overdue;
+        service.post(CONSOLE + "handlers/pause", everywhere).json(200);
+        try {
+            await().until(() -> consumers(queue) == 0);
+            assertThat(service.get("/health")
+                            .json(200)
+                            .at("/details/messaging/details/handlers/order-service")
+                            .asText())
+                    .isEqualTo("paused");
+            answered = place();
+            overdue = place();
+            service.say(
+                    "user.credit-reserved.v1",
+                    UUID.randomUUID().toString(),
+                    answered,
+                    reserved(answered).getBytes(StandardCharsets.UTF_8));
+            service.run("update orders set deadline = now() - interval '1 hour' where id = '%s'".formatted(overdue));
+
+            await().until(() -> service.waiting(queue) == 1);
+            await().until(() -> service.get("/prometheus").text().matches("(?s).*\\nwarren_deadlines_overdue\\S* 1.*"));
+            assertThat(List.of(statusOf(answered), statusOf(overdue))).containsOnly("PLACED");
+        } finally {
+            service.post(CONSOLE + "handlers/resume", everywhere).json(200);
+        }
+
+        await().until(() -> statusOf(answered).equals("CREDIT_RESERVED")
+                && statusOf(overdue).equals("CANCELLED"));
+        await().until(() -> consumers(queue) == 2);
+    }
+
+    private long consumers(String queue) throws Exception {
+        var broker = new ConnectionFactory();
+        broker.setUri(service.vhost().amqpUri());
+        try (var connection = broker.newConnection();
+                var channel = connection.createChannel()) {
+            return channel.consumerCount(queue);
+        }
     }
 
     @Test

@@ -129,9 +129,20 @@ class ArchitectureTest {
     static final ArchRule the_edge_knows_only_messaging = noClasses()
             .that()
             .resideInAPackage("dev.warren.edge..")
+            .and()
+            .resideOutsideOfPackage("dev.warren.edge.console")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.warren..")
                     .and(not(resideInAnyPackage("dev.warren.edge..", "dev.warren.messaging.."))));
+
+    @ArchTest
+    static final ArchRule the_edges_adapter_of_the_console_also_knows_the_console = noClasses()
+            .that()
+            .resideInAPackage("dev.warren.edge.console")
+            .should()
+            .dependOnClassesThat(resideInAPackage("dev.warren..")
+                    .and(not(resideInAnyPackage(
+                            "dev.warren.edge..", "dev.warren.messaging..", "dev.warren", "dev.warren.console"))));
 
     @ArchTest
     static final ArchRule the_edge_and_the_services_use_no_type_without_a_promise = noClasses()

@@ -48,6 +48,7 @@ export function consoleSource(get, post) {
     deadLetters: {
       groups: (cursor) => get("dead-letters/groups", {cursor}),
       list: (filter) => get("dead-letters", filter),
+      search: (q) => get("dead-letters/search", {q}),
       find: (id) => get(one(id)),
       forecast: (id, force) => post(`${one(id)}/forecast`, {force}),
       redrive: (id, force) => post(`${one(id)}/redrive`, {force}),

@@ -43,9 +43,9 @@ export const askAbout = (counting, question) => counting.then(
   (error) => inform("The items cannot be counted", notice("bad", error.message)));
 
 /** Shows content in a dialog that only has to be closed. */
-export function inform(title, content) {
+export function inform(title, content, wide) {
   open(h("form", {method: "dialog"}, h("h2", {id: "dialog-title"}, title), content,
-    h("div", {class: "actions"}, h("button", null, "Close"))));
+    h("div", {class: "actions"}, h("button", null, "Close"))), wide);
 }
 
 function open(form, wide) {

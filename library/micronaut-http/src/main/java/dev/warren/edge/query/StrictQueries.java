@@ -31,13 +31,17 @@ import java.util.TreeMap;
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class StrictQueries implements Ordered {
 
+    /** The console knows the parameters of its routes, and refuses the others itself. */
+    private static final String CONSOLE = "dev.warren.edge.console";
+
     @RequestFilter
     void check(HttpRequest<?> request) {
         HttpParameters query = request.getParameters();
         if (!query.names().isEmpty()
                 && RouteAttributes.getRouteMatch(request).orElse(null) instanceof MethodBasedRouteMatch<?, ?> operation
                 && operation.hasAnnotation(Controller.class)
-                && !operation.hasAnnotation(PartsOfPage.class)) {
+                && !operation.hasAnnotation(PartsOfPage.class)
+                && !operation.getDeclaringType().getPackageName().equals(CONSOLE)) {
             Map<String, Class<?>> known = parameters(operation);
             query.names().forEach(name -> check(name, query.getAll(name), known));
         }

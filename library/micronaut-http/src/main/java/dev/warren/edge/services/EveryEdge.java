@@ -11,7 +11,11 @@ public final class EveryEdge {
 
     /** Where those controllers live. */
     private static final List<String> CONTROLLERS = List.of(
-            "io.micronaut.", "dev.warren.edge.services.", "dev.warren.edge.deadletters.", "dev.warren.edge.traces.");
+            "io.micronaut.",
+            "dev.warren.edge.services.",
+            "dev.warren.edge.deadletters.",
+            "dev.warren.edge.traces.",
+            "dev.warren.edge.console.");
 
     private EveryEdge() {}
 

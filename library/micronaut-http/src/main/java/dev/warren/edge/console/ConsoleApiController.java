@@ -1,0 +1,76 @@
+package dev.warren.edge.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.Warren;
+import dev.warren.console.ConsoleResponse;
+import dev.warren.console.WarrenConsole;
+import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.Roles;
+import dev.warren.messaging.Messaging;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.annotation.PreDestroy;
+import org.jspecify.annotations.Nullable;
+
+/** Passes an operator's calls to the console's API. Like all routes of the live page, it can change in any release. */
+@Hidden
+@Controller(OperatorRequest.PATH)
+@Secured(Roles.OPERATOR)
+@Requires(beans = Messaging.class)
+@ExecuteOn(TaskExecutors.BLOCKING)
+class ConsoleApiController {
+
+    private final Messaging messaging;
+    private final WarrenConsole console = WarrenConsole.of(this::warren);
+    private @Nullable Warren warren;
+
+    ConsoleApiController(Messaging messaging) {
+        this.messaging = messaging;
+    }
+
+    /** Waits for the first call, so that a service whose page is not used builds no search index. */
+    private synchronized Warren warren() {
+        if (warren == null) {
+            warren = Warren.runningOn(messaging);
+        }
+        return warren;
+    }
+
+    @Get(value = "/{+path}", headRoute = false)
+    HttpResponse<byte[]> read(HttpRequest<?> request, String path, Caller caller) {
+        return answer(new OperatorRequest(request, path, caller, new byte[0]));
+    }
+
+    @Post("/{+path}")
+    HttpResponse<byte[]> change(HttpRequest<?> request, String path, Caller caller, @Body JsonNode parameters) {
+        return answer(
+                new OperatorRequest(request, path, caller, parameters.toString().getBytes(UTF_8)));
+    }
+
+    private HttpResponse<byte[]> answer(OperatorRequest request) {
+        ConsoleResponse answer = console.handle(request);
+        MutableHttpResponse<byte[]> response = HttpResponse.status(HttpStatus.valueOf(answer.status()));
+        answer.headers().forEach(response::header);
+        return response.body(answer.body());
+    }
+
+    @PreDestroy
+    synchronized void close() throws InterruptedException {
+        if (warren != null) {
+            warren.close();
+        }
+    }
+}
