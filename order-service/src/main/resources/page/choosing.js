@@ -8,5 +8,5 @@ addEventListener("pointermove", () => (movedAt = performance.now()));
 
 export function isChoosingFrom(selector) {
   const isPointing = performance.now() - movedAt < RESTING_MILLIS;
-  return Boolean(document.querySelector(`${selector}:is(:focus-within${isPointing ? ", :hover" : ""})`));
+  return Boolean(document.querySelector(`${selector}:is(:has(:focus-visible)${isPointing ? ", :hover" : ""})`));
 }

@@ -1,4 +1,4 @@
-// The Live view: summary figures, the saga map, the tour and the latest orders.
+// The Live view: summary figures, the saga map, the events, the tour and the latest orders.
 import {api} from "./api.js";
 import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
@@ -7,8 +7,10 @@ import {refresh} from "./console/live.js";
 import {badge, button, card, detail, empty, figure, heading, mono} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {dots} from "./dots.js";
+import {eventList} from "./event-list.js";
 import {sagaMap} from "./map.js";
 import {stageBadge} from "./order-words.js";
+import {withReversals} from "./reversals.js";
 import {sampleOrders} from "./sample.js";
 import {oneIn} from "./sampling.js";
 import {guidedTour} from "./tour.js";
@@ -25,7 +27,8 @@ let isPaused = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 const maySimulate = ({isOperator, simulated}) => isOperator && simulated;
 
-export function liveView({session, feed, counted}) {
+export function liveView({session, feed, counted, log}) {
+  const events = eventList(log, session);
   const samples = maySimulate(session) && sampleOrders();
   const tour = maySimulate(session) && guidedTour();
   let inProgress = [];
@@ -37,7 +40,9 @@ export function liveView({session, feed, counted}) {
     close: counted.onMove(dots(counted, () => isPaused)),
     async load() {
       if (tour) tour.check();
-      const [counts, {items}] = await Promise.all([api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`)]);
+      const [counts, items] = await Promise.all([
+        api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`).then((page) => withReversals(page.items)), events.load(),
+      ]);
       inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
       latest = isChoosingFrom(".latest") ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
       return counts;
@@ -50,10 +55,10 @@ export function liveView({session, feed, counted}) {
       }),
       figures(counted, inProgress),
       h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
-        card("Order saga", [sagaMap(counted, stages), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
         h("div", {class: "stack"},
-          tour && tour.card(),
-          card("Latest orders", latestOrders(latest, session), h("a", {href: link("orders")}, "All orders")))),
+          card("Order saga", [sagaMap(counted, stages), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
+          h("div", {class: "last"}, card("Latest orders", latestOrders(latest, session), h("a", {href: link("orders")}, "All orders")))),
+        h("div", {class: "stack"}, tour && h("div", {class: "tour-place"}, tour.card()), events.card())),
     ],
   };
 }

@@ -4,7 +4,7 @@ import {blank, partCard} from "./cards.js";
 import {ask, field} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {badge, button, detail, mono} from "./console/parts.js";
-import {because, clock, money, sentence} from "./words.js";
+import {because, clock, money, parseAmount, sentence} from "./words.js";
 
 const PAYMENTS = {
   TOMBSTONE: ["Not charged", ""],
@@ -63,11 +63,11 @@ function dispute({amount, outcome, status, until, reference}) {
 function actions({id, status, amount, refunds}, order) {
   const refund = button("Refund", () => ask({
     title: "Refund this payment?",
-    text: `The customer paid ${money(amount)}. A refund does not change the status of the order.`,
+    text: `The customer paid ${money(amount)}. A refund does not cancel the order.`,
     fields: field(`Amount in ${amount.currency}`, "amount", {inputmode: "decimal", required: true}),
     confirm: "Refund",
     // A second attempt without a new refund in between is the same refund.
-    perform: (form) => api.post(`/payments/${id}/refunds`, {amount: {amount: form.amount.trim().replace(",", "."), currency: amount.currency}},
+    perform: (form) => api.post(`/payments/${id}/refunds`, {amount: parseAmount(form.amount, amount)},
       {"Idempotency-Key": `page-${refunds.length}`}),
   }));
   const retry = button("Retry", () => ask({

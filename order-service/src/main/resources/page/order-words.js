@@ -41,9 +41,29 @@ const WAITS = {
   "credit release and refund": {waits: `user-service to release the credit, and ${REFUND}`},
 };
 
-/** Returns {state, tone, next}, `waits` if the order waits, and `why` if it is cancelled. */
-export const orderInWords = (order) =>
-  ({...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], why: order.reason && `Cancelled: ${because(order.reason)}`});
+/** Details by an order's `reversal`. */
+const REVERSALS = {
+  REFUNDED: {state: "Refunded", warning: "The whole payment is refunded, or its refund has been requested."},
+  CHARGED_BACK: {state: "Charged back", warning: "The shop lost a dispute and keeps nothing of the payment."},
+  DISPUTED: {state: "Disputed", warning: "The customer disputes the payment, so the shop may lose it."},
+  UNKNOWN: {warning: "The payment cannot be checked at the moment, so it may have been refunded."},
+};
+
+function reversalInWords(order) {
+  const {state, warning} = REVERSALS[order.reversal] ?? {};
+  if (!state) return {warning};
+  return stageOf(order) === "FULFILLED"
+    ? {state: `Fulfilled, ${state.toLowerCase()}`, tone: "warn", next: warning}
+    : {state, tone: "warn", warning, next: `${warning} The order is not cancelled, but it should not be shipped.`};
+}
+
+export const cancelledBecause = ({reason, cancelledByStaff}) => (cancelledByStaff ? "requested by staff" : because(reason));
+
+/** Returns {state, tone, next}, `waits` if the order waits, `why` if it is cancelled, and a `warning` against fulfilling it. */
+export const orderInWords = (order) => ({
+  ...STAGES[stageOf(order)] ?? STAGES.PLACED, ...WAITS[order.waitingFor], ...reversalInWords(order),
+  why: order.reason && `Cancelled: ${cancelledBecause(order)}`,
+});
 
 export function stageBadge(order) {
   const {state, tone} = orderInWords(order);

@@ -7,16 +7,18 @@ import {absolute, duration, relative} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {button, card, facts, heading, mono, notice, table, timeline} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {lettersCard, lettersOfOrder} from "./dead-letters.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {paymentCard} from "./order-payment.js";
 import {eventInWords, orderInWords, stageBadge} from "./order-words.js";
+import {withReversals} from "./reversals.js";
 import {waterfall} from "./trace.js";
 import {clock, money, shortId} from "./words.js";
 
 /** Several events of one order arrive within milliseconds. */
 const GATHER_MILLIS = 150;
 
-export function orderView({session, feed}, id) {
+export function orderView({session, feed, status}, id) {
   let timer;
   const stopListening = feed.on((event) => {
     if (event.correlationid !== id) return;
@@ -29,7 +31,9 @@ export function orderView({session, feed}, id) {
       throw [400, 404].includes(problem.status) ? new Problem(`Order ${id} does not exist or belongs to another customer.`, {status: 404}) : problem;
     });
     const timelineRead = tryGet(`/orders/${id}/events?limit=200`);
-    const [events, payments, emails, user, notes, trace] = await Promise.all([
+    const [[checked], letters, events, payments, emails, user, notes, trace] = await Promise.all([
+      withReversals([order]),
+      session.isOperator && lettersOfOrder(status, order.id),
       timelineRead,
       tryGet(`/payments?orderId=${id}`),
       tryGet(`/notifications?orderId=${id}`),
@@ -37,10 +41,10 @@ export function orderView({session, feed}, id) {
       session.isStaff && tryGet(`/users/${order.userId}/notes`),
       session.isOperator && timelineRead.then(({data}) => data?.items[0] && tryGet(`/traces/${data.items[0].traceId}`)),
     ]);
-    return {order, events, payments, emails, user, notes, trace};
+    return {order: checked, letters, events, payments, emails, user, notes, trace};
   }
 
-  const render = ({order, events, payments, emails, user, notes, trace}) => [
+  const render = ({order, letters, events, payments, emails, user, notes, trace}) => [
     heading(`Order ${shortId(id)}`, {
       back: {label: "Orders", href: link("orders")},
       status: stageBadge(order),
@@ -48,6 +52,7 @@ export function orderView({session, feed}, id) {
       actions: actions(order, session),
     }),
     state(order),
+    h("div", {class: "optional"}, letters && lettersCard(letters)),
     h("div", {class: "columns"},
       h("div", {class: "stack"},
         partCard("Timeline", events, ({items}) => eventTimeline(items, session)),
@@ -76,6 +81,7 @@ function state(order) {
 
 function actions(order, {isStaff, isOperator}) {
   const post = (action) => () => api.post(`/orders/${order.id}/${action}`);
+  const {warning} = orderInWords(order);
   return [
     isStaff && !order.settled && button("Resend request", () => ask({
       title: "Resend the pending request?",
@@ -86,7 +92,9 @@ function actions(order, {isStaff, isOperator}) {
     isOperator && order.status === "CONFIRMED" && !order.fulfilledAt && button("Mark as fulfilled", () => ask({
       title: "Mark the order as fulfilled?",
       text: "The customer can no longer cancel it. Support still can.",
-      confirm: "Mark as fulfilled",
+      fields: warning && notice("warn", warning),
+      confirm: warning ? "Fulfill anyway" : "Mark as fulfilled",
+      danger: Boolean(warning),
       perform: post("fulfill"),
     })),
     order.status !== "CANCELLED" && (isStaff || !order.fulfilledAt) && button("Cancel order", () => ask({

@@ -5,9 +5,11 @@ import {h} from "./console/dom.js";
 import {query} from "./console/format.js";
 import {button, card, detail, empty, heading, mono, pager, table, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
+import {finder} from "./finder.js";
 import {NODES} from "./journey.js";
-import {stageBadge} from "./order-words.js";
-import {because, money, sentence, shortId} from "./words.js";
+import {cancelledBecause, stageBadge} from "./order-words.js";
+import {withReversals} from "./reversals.js";
+import {money, sentence, shortId} from "./words.js";
 
 const LIMIT = 25;
 
@@ -30,7 +32,8 @@ export function ordersView({session, parameters}) {
     async load() {
       if (page && (!isLive || isChoosingFrom("#view tbody"))) return {};
       try {
-        page = await api.get(path);
+        const read = await api.get(path);
+        page = {...read, items: await withReversals(read.items)};
       } catch (problem) {
         // The user must be able to correct a search that was refused.
         if (!q || problem.status < 400 || problem.status >= 500) throw problem;
@@ -50,16 +53,7 @@ export function ordersView({session, parameters}) {
   };
 }
 
-function searchForm(text) {
-  const label = "Email, name, amount, date or ID";
-  function onsubmit(event) {
-    event.preventDefault();
-    location.hash = link("orders", {q: new FormData(event.target).get("q").trim() || null});
-  }
-  return h("form", {class: "finder", role: "search", onsubmit},
-    h("input", {name: "q", type: "search", value: text, autocomplete: "off", spellcheck: "false", placeholder: label, "aria-label": label}),
-    h("button", {class: "primary"}, "Find"));
-}
+const searchForm = (text) => finder("Email, name, amount, date or ID", text, (q) => (location.hash = link("orders", {q: q || null})));
 
 const stageChoice = (stage) =>
   h("select", {"aria-label": "Step", onchange: ({target}) => (location.hash = link("orders", {stage: target.value}))},
@@ -74,7 +68,7 @@ function nothing({refusal}, isSearch, stage) {
 const orderTable = (orders, customers) => h("div", {class: "orders"}, table([
   {title: "Order", cell: (it) => [h("a", {href: link(`orders/${it.id}`)}, mono(shortId(it.id))), detail(it.items.map(({sku, quantity}) => `${quantity} × ${sku}`).join(", "))]},
   customers && {title: "Customer", cell: (it) => customer(customers.get(it.userId), it.userId)},
-  {title: "Status", cell: (it) => [stageBadge(it), it.reason && detail(sentence(because(it.reason)))]},
+  {title: "Status", cell: (it) => [stageBadge(it), it.reason && detail(sentence(cancelledBecause(it)))]},
   {title: "Total", kind: "number", cell: (it) => money(it.total)},
   {title: "Placed", kind: "short", cell: (it) => time(it.placedAt)},
 ], orders, (it) => it.id));

@@ -1,11 +1,11 @@
 // Finds out who the user is, and shows the views that the user's role allows.
 import {accountButton, signInView} from "./account.js";
 import {api} from "./api.js";
-import {deadLettersView} from "./console/dead-letters.js";
-import {h, patch} from "./console/dom.js";
-import {card, empty, heading, mono} from "./console/parts.js";
+import {patch} from "./console/dom.js";
+import {card, empty, heading} from "./console/parts.js";
 import {currentLocation, link, showNavigation, showView, startRouting} from "./console/shell.js";
-import {deadLetterSource} from "./dead-letters.js";
+import {allDeadLettersView, messageSearchView} from "./dead-letters.js";
+import {eventLog} from "./event-log.js";
 import {openFeed} from "./feed.js";
 import {liveView} from "./live.js";
 import {orderView} from "./order.js";
@@ -26,7 +26,8 @@ const VIEWS = [
   {path: "orders", label: "Orders", icon: "box", allows: everyone, create: (context, id) => (id ? orderView(context, id) : ordersView(context))},
   {path: "waiting", label: "Waiting", icon: "clock", allows: staff, create: waitingView},
   {path: "services", label: "Services", icon: "server", allows: operators, create: servicesView},
-  {path: "dead-letters", label: "Dead letters", icon: "letter", allows: operators, create: deadLetters},
+  {path: "dead-letters", label: "Dead letters", icon: "letter", allows: operators, create: allDeadLettersView},
+  {path: "search", under: "dead-letters", allows: operators, create: messageSearchView},
   {path: "traces", under: "orders", allows: operators, create: traceView},
 ];
 
@@ -35,15 +36,6 @@ const ANCHORS = {
   "#find": "orders", "#order": "orders", "#trace": "orders", "#waiting": "waiting",
   "#services": "services", "#queues": "services", "#provider": "services", "#dead-letters": "dead-letters",
 };
-
-function deadLetters({parameters, status}) {
-  return deadLettersView(deadLetterSource(api, async () => (await status.known()).services.filter((it) => !it.foreign).map((it) => it.name)), {
-    parameters,
-    href: (changed) => link("dead-letters", changed),
-    mayChange: true,
-    correlation: (id) => h("a", {href: link(`orders/${encodeURIComponent(id)}`)}, mono(id)),
-  });
-}
 
 const forbidden = {
   title: "No access",
@@ -68,6 +60,7 @@ const connecting = {
 function start(session) {
   const feed = openFeed();
   const counted = statistics();
+  const log = eventLog(() => counted.rate("PLACED", 3));
   const status = watchStatus(session, showFrame);
   let current;
 
@@ -83,11 +76,12 @@ function start(session) {
     const [name, id] = path.split("/").map(encodeURIComponent);
     current = VIEWS.find((it) => it.path === name) ?? VIEWS[0];
     showFrame();
-    showView(current.allows(session) ? current.create({session, parameters, feed, counted, status}, id) : forbidden, "Warren");
+    showView(current.allows(session) ? current.create({session, parameters, feed, counted, log, status}, id) : forbidden, "Warren");
   });
   patch(document.getElementById("account"), accountButton(session));
 
   feed.on(counted.add);
+  feed.on(log.add);
   feed.onState(({name, problem, isNew}) => {
     if (isNew) counted.restart();
     if (name === "refused") showView(signInView(problem), "Warren");

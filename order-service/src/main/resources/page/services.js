@@ -1,10 +1,12 @@
-// The Services view: each service's instances and backlog, the queues, and the simulated provider.
-import {tryGet} from "./api.js";
+// The Services view: each service's instances, backlog and pause, the queues, and the simulated provider.
+import {api, tryGet} from "./api.js";
 import {h} from "./console/dom.js";
 import {duration, number, relative} from "./console/format.js";
 import {badge, card, detail, facts, heading} from "./console/parts.js";
+import {deciderButton, pausedBy, pauseOf} from "./console/pause.js";
 import {queueTable} from "./console/queues.js";
 import {link} from "./console/shell.js";
+import {consoleOf} from "./consoles.js";
 import {WELL} from "./health.js";
 import {parse, total} from "./prometheus.js";
 import {providerCard} from "./provider.js";
@@ -13,6 +15,10 @@ import {sentence} from "./words.js";
 
 /** An outbox is emptied within milliseconds, so an older message waits for the broker. */
 const OLD_SECONDS = 5;
+
+const TIMEOUT_MILLIS = 5000;
+
+const PAUSE_WARNING = "While user-service or payment-service is paused, new orders wait and are cancelled at their deadline.";
 
 export const servicesView = ({status}) => ({
   title: "Services",
@@ -24,7 +30,7 @@ export const servicesView = ({status}) => ({
   render: ({services, provider}) => [
     heading("Services", {
       about: "The instances in the service registry, with the health that each one reports.",
-      status: services.every(isHealthy) ? badge("Healthy", "good") : badge("Degraded", "bad"),
+      status: services.every((it) => isHealthy(it) && !it.isPaused) ? badge("Healthy", "good") : badge("Degraded", "bad"),
     }),
     h("div", {class: "services"}, services.map(serviceCard)),
     h("div", {class: "columns"},
@@ -34,8 +40,12 @@ export const servicesView = ({status}) => ({
 });
 
 async function withMetrics(service) {
-  const {data} = service.foreign || service.instances.length === 0 ? {} : await tryGet(`/services/${service.name}/prometheus`);
-  return {...service, metrics: parse(data ?? "")};
+  if (service.foreign || service.instances.length === 0) return {...service, metrics: parse("")};
+  const [{data}, overview] = await Promise.all([
+    tryGet(`/services/${service.name}/prometheus`),
+    consoleOf(api, service.name, TIMEOUT_MILLIS).overview().catch((problem) => ({problem})),
+  ]);
+  return {...service, metrics: parse(data ?? ""), overview};
 }
 
 const queues = ({name, metrics}) => [
@@ -44,8 +54,10 @@ const queues = ({name, metrics}) => [
 ];
 
 function serviceCard(service) {
-  const {name, foreign, instances, metrics, parked} = service;
-  const state = instances.length === 0 ? badge("Down", "bad") : isHealthy(service) ? badge("Up", "good") : badge("Unhealthy", "bad");
+  const {name, foreign, instances, metrics, parked, overview} = service;
+  const pause = overview?.decider && pauseOf(overview, name);
+  const state = instances.length === 0 ? badge("Down", "bad") : !isHealthy(service) ? badge("Unhealthy", "bad")
+    : pause ? badge("Paused", "warn") : badge("Up", "good");
   const pending = total(metrics, "warren_outbox_pending");
   const age = total(metrics, "warren_outbox_oldest_age_seconds");
   return h("div", {"data-key": name}, card(name, [
@@ -55,6 +67,9 @@ function serviceCard(service) {
       ["Outbox", pending === undefined ? "Unknown" : [number(pending), age > OLD_SECONDS && [" ", badge(`${duration(age * 1000)} old`, "warn")]]],
       ["Dead letters", pending === undefined ? "Unknown" : parked > 0 ? h("a", {href: link("dead-letters")}, `${number(parked)} parked`) : "0"],
     ]),
+    overview?.problem && h("div", {class: "padded ruled"}, detail("The pause is unavailable, because the service does not answer or runs an earlier release.")),
+    overview?.decider && h("div", {class: "spread padded ruled pause"},
+      pause ? pausedBy(pause) : detail("Not paused"), deciderButton(consoleOf(api, name), overview, PAUSE_WARNING)),
   ], state));
 }
 

@@ -13,7 +13,7 @@ const INTERVAL_MILLIS = 3000;
 /** The gateway's codes for an instance that gave no response. */
 const NO_RESPONSE = ["NO_INSTANCE", "BAD_GATEWAY", "GATEWAY_TIMEOUT"];
 
-/** A status is {waiting, services, provider, problem}. A service is {name, foreign, instances, parked}; each instance has a `health` in words. */
+/** A status is {waiting, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}; each instance has a `health` in words. */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
   let latest = {waiting: [], services: []};
@@ -30,7 +30,7 @@ export function watchStatus({isStaff, isOperator}, onChange) {
       problem: null,
       services: [...new Set([...names, ...instances.map((it) => it.name)])].map((name) => {
         const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
-        return {name, foreign: !names.has(name), instances: own, parked: Math.max(0, ...own.map((it) => it.parked ?? 0))};
+        return {name, foreign: !names.has(name), instances: own, parked: Math.max(0, ...own.map((it) => it.parked ?? 0)), isPaused: own.some((it) => it.isPaused)};
       }),
     };
   }
@@ -65,7 +65,8 @@ async function withHealth(instance) {
   const {data, problem} = await tryGet(`/services/${instance.id}/health`);
   // An unhealthy instance sends its details with status 503.
   const health = data ?? (problem.body?.details && problem.body);
-  if (health) return {...instance, health: inWords(health), parked: health.details?.messaging?.details?.deadLetters};
+  const {deadLetters, handlers} = health?.details?.messaging?.details ?? {};
+  if (health) return {...instance, health: inWords(health), parked: deadLetters, isPaused: handlers?.[instance.name] === "paused"};
   return {...instance, health: !problem.status || NO_RESPONSE.includes(problem.body.code) ? "not responding" : problem.message};
 }
 
@@ -76,7 +77,7 @@ const sum = (numbers) => numbers.reduce((total, it) => total + it, 0);
 /** Returns the number of things that need attention, by the path of their view. */
 export const counts = ({waiting, services}) => ({
   waiting: sum(waiting.map((it) => it.orders)),
-  services: services.filter((it) => !isHealthy(it)).length,
+  services: services.filter((it) => !isHealthy(it) || it.isPaused).length,
   "dead-letters": sum(services.map((it) => it.parked)),
 });
 
@@ -86,10 +87,12 @@ export function alerts(status) {
   const alert = (tone, path, text) => h("a", {class: tone, href: link(path)}, icon("alert"), text);
   const down = services.filter((it) => it.instances.length === 0);
   const unhealthy = services.filter((it) => it.instances.length > 0 && !isHealthy(it));
+  const paused = services.filter((it) => it.isPaused);
   const named = (list, state) => (list.length === 1 ? `${list[0].name} is ${state}` : `${list.length} services are ${state}`);
   return [
     down.length > 0 && alert("bad", "services", named(down, "down")),
     unhealthy.length > 0 && alert("bad", "services", named(unhealthy, "unhealthy")),
+    paused.length > 0 && alert("warn", "services", named(paused, "paused")),
     count["dead-letters"] > 0 && alert("bad", "dead-letters", `${plural(count["dead-letters"], "dead letter")} parked`),
     provider?.data?.outage && alert("warn", "services", "Simulated provider outage"),
     waiting.length > 0 && alert("warn", "waiting", waiting.length === 1 ? waitingTitle(waiting[0]) : `${plural(count.waiting, "order")} waiting`),

@@ -6,6 +6,22 @@ export const shortId = (id) => (id ? `…${id.slice(-8)}` : "");
 /** Groups the digits as text, because a number would lose the decimals of the currency. */
 export const money = ({amount, currency}) => `${amount.replace(/^\d+/, (whole) => BigInt(whole).toLocaleString("en-US"))} ${currency}`;
 
+/**
+ * Reads an amount in the form of `money`, with or without its currency, or with a decimal comma. Returns it for the API.
+ * Throws an Error for any other text. `paid` shows the currency and its decimals.
+ */
+export function parseAmount(typed, paid) {
+  const text = typed.trim().replace(new RegExp(`^${paid.currency}\\s*|\\s*${paid.currency}$`, "i"), "");
+  const decimals = paid.amount.split(".")[1]?.length ?? 0;
+  const isGrouped = /^[1-9]\d{0,2}(,\d{3})+(\.\d+)?$/.test(text);
+  // In a currency with three decimals, 1,250 can be a thousand times more or less than was meant.
+  const isAmbiguous = decimals >= 3 && /^[1-9]\d{0,2},\d{3}$/.test(text);
+  if (isAmbiguous || !(isGrouped || /^\d+([.,]\d+)?$/.test(text))) {
+    throw new Error(`"${typed}" is not a clear amount in ${paid.currency}. Write it like ${money(paid)}.`);
+  }
+  return {amount: isGrouped ? text.replaceAll(",", "") : text.replace(",", "."), currency: paid.currency};
+}
+
 const CLOCK = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
 const DAY = new Intl.DateTimeFormat("en-US", { hourCycle: "h23", dateStyle: "medium", timeStyle: "short" });

@@ -17,7 +17,9 @@ const { missingInWords, ticks } = await import("./page-under-test/trace.js");
 const { inWords } = await import("./page-under-test/health.js");
 const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
-const { causeOf, deadLetterSource } = await import("./page-under-test/dead-letters.js");
+const { allConsoles } = await import("./page-under-test/consoles.js");
+const { eventLog } = await import("./page-under-test/event-log.js");
+const { money, parseAmount } = await import("./page-under-test/words.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
 const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
@@ -177,9 +179,55 @@ test("dead letters older than the tour's orders are not looked through", async (
   assert.equal(looks, 1);
 });
 
-test("dead letters whose reasons differ only in ids and numbers have one cause, which is a part of each reason", () => {
-  const reasons = ["no user 019a-77f for order 12: the account is locked", "no user 5 for order a-1: the account is locked"];
-  assert.deepEqual(reasons.map(causeOf), [": the account is locked", ": the account is locked"]);
+test("each service groups its own dead letters, and an action on a group goes to that service", async () => {
+  const posted = [];
+  const api = {
+    async get(path) {
+      if (path.startsWith("/services/old/")) throw Object.assign(new Error("No such route."), { status: 404 });
+      return { items: [{ key: "-7", count: 4000 }], warnings: path.startsWith("/services/b/") ? ["Indexing."] : [] };
+    },
+    post: async (...call) => (posted.push(call), { id: "r" }),
+  };
+  const { deadLetters } = allConsoles(api, async () => ["a", "b", "old"]);
+  const { items, warnings } = await deadLetters.groups();
+  assert.deepEqual(items, [{ key: "a/-7", count: 4000 }, { key: "b/-7", count: 4000 }]);
+  assert.match(warnings.join(" "), /^b: Indexing. old could not be queried. It runs an earlier release/);
+  assert.deepEqual(await deadLetters.redriveGroup("b/-7", false, "t"), { id: "b/r" });
+  assert.deepEqual(posted, [["/services/b/page/api/console/dead-letters/redrive", { group: "-7", force: false, selection: "t" }]]);
+});
+
+test("under load the list has whole orders, and limiting it to one shows the events that the sample left out", () => {
+  const log = eventLog(() => 60);
+  const order = (n) => `0199-${n.toString(16).padStart(8, "0")}`;
+  const add = (n, type) => log.add({ id: "1", type, data: { orderId: order(n) } });
+  const listed = () => log.read().entries.map(({ event }) => `${parseInt(event.data.orderId.slice(5), 16)} ${event.type}`);
+  for (const type of ["placed", "paid"]) for (let n = 1; n <= 25; n++) add(n, type);
+  assert.deepEqual([log.read().oneIn, listed()], [10, ["20 paid", "10 paid", "20 placed", "10 placed"]]);
+
+  log.limitTo("…0000000B");
+  for (let n = 100; n < 20_000; n++) add(n, "placed");
+  add(11, "shipped");
+  assert.deepEqual([log.read().oneIn, listed()], [1, ["11 shipped", "11 paid", "11 placed"]]);
+  log.limitTo("");
+  assert.equal(listed().length, 100);
+});
+
+test("an amount is read as the page shows it, and an unclear one is refused", () => {
+  for (const [amount, currency] of [["0.05", "EUR"], ["1234.50", "EUR"], ["1250", "JPY"], ["9876543", "KRW"], ["1.250", "BHD"], ["1250.000", "BHD"]]) {
+    const paid = { amount, currency };
+    for (const text of [money(paid), money(paid).slice(0, -4), ` ${currency.toLowerCase()} ${amount}`]) assert.deepEqual(parseAmount(text, paid), paid);
+  }
+  const euros = { amount: "5000.00", currency: "EUR" };
+  assert.deepEqual(["2,50", "1,250"].map((it) => parseAmount(it, euros).amount), ["2.50", "1250"]);
+  for (const text of ["5 USD", "1.234,50", "1,23,4", "-1", "EUR"]) assert.throws(() => parseAmount(text, euros), /Write it like 5,000.00 EUR/);
+  assert.throws(() => parseAmount("1,250", { amount: "2000.000", currency: "BHD" }), /not a clear amount/);
+});
+
+test("an order whose payment is reversed or unknown has a warning against fulfilling it", () => {
+  const words = [undefined, "REFUNDED", "CHARGED_BACK", "DISPUTED", "UNKNOWN"].map((reversal) => orderInWords({ status: "CONFIRMED", reversal }));
+  assert.deepEqual(words.map((it) => it.state), ["Confirmed", "Refunded", "Charged back", "Disputed", "Confirmed"]);
+  assert.deepEqual(words.map((it) => Boolean(it.warning)), [false, true, true, true, true]);
+  assert.equal(orderInWords({ stage: "FULFILLED", reversal: "REFUNDED" }).state, "Fulfilled, refunded");
 });
 
 test("the dead letters of all services are paged together, and a service that does not answer is named", async () => {
@@ -189,11 +237,11 @@ test("the dead letters of all services are paged together, and a service that do
       const { pathname, searchParams } = new URL(path, "http://127.0.0.1");
       const all = stored[pathname.split("/")[2]] ?? assert.fail("It is down.");
       const older = all.filter((id) => id < (searchParams.get("cursor") ?? "999"));
-      const items = older.slice(0, searchParams.get("limit")).map((id) => ({ id }));
+      const items = older.slice(0, 25).map((id) => ({ id }));
       return { items, nextCursor: older.length > items.length ? items.at(-1).id : null };
     },
   };
-  const source = deadLetterSource(api, async () => ["a", "b", "c"]);
+  const source = allConsoles(api, async () => ["a", "b", "c"]).deadLetters;
   const seen = [];
   let page = {};
   do {

@@ -88,6 +88,7 @@ class MapController {
             Money total,
             Stage stage,
             @Nullable CancellationReason reason,
+            boolean cancelledByStaff,
             Instant placedAt) {
 
         static Line of(Order order) {
@@ -99,6 +100,7 @@ class MapController {
                     placed.total(),
                     Stage.of(order).getFirst(),
                     order instanceof Order.Cancelled cancelled ? cancelled.reason() : null,
+                    order instanceof Order.Cancelled cancelled && cancelled.byStaff(),
                     order.progress().placedAt());
         }
     }

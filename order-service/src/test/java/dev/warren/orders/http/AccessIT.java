@@ -75,6 +75,8 @@ class AccessIT {
                                     .andSupport()
                                     .socket("GET /page/api/stages")
                                     .andSupport()
+                                    .operators("GET /page/api/consumers", null)
+                                    .andSupport()
                                     .ownList("GET /page/api/orders")
                                     .andSupport()
                                     .operators("POST /page/api/tour/malformed-message", "")
@@ -167,6 +169,16 @@ class AccessIT {
                             .asText())
                     .isEqualTo("CANCELLED");
         }
+    }
+
+    @Test
+    void an_order_shows_whether_its_customer_or_staff_cancelled_it() {
+        Map.of(TestTokens.customer(ADA), false, TestTokens.support(), true).forEach((token, byStaff) -> {
+            var cancelled =
+                    service.post("/orders/" + place(ADA).id() + "/cancel", "", "Authorization", "Bearer " + token);
+
+            assertThat(cancelled.json(202).get("cancelledByStaff").asBoolean()).isEqualTo(byStaff);
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.warren.payments.storage;
 
+import dev.warren.messaging.database.Sql;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,6 +39,11 @@ public final class Payments {
     /** @return empty if the order never asked for a payment, or is not the owner's */
     public Optional<PaymentSummary> ofOrder(UUID orderId, Optional<UUID> owner) throws SQLException {
         return query(owner, BY_ORDER, orderId).stream().findFirst();
+    }
+
+    /** Returns the payments that these orders have, if they are the owner's. */
+    public List<PaymentSummary> ofOrders(List<UUID> orderIds, Optional<UUID> owner) throws SQLException {
+        return query(owner, "order_id = any(?) and payment_id is not null", Sql.ids(orderIds));
     }
 
     /** @param below the last id of the page before, if any */

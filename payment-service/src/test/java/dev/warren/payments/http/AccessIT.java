@@ -9,6 +9,7 @@ import dev.warren.local.AccessMatrix;
 import dev.warren.local.AccessMatrix.Owners;
 import dev.warren.local.DocumentedAccess;
 import dev.warren.local.RunningService;
+import dev.warren.local.TestClient;
 import dev.warren.local.TestTokens;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
@@ -55,10 +56,39 @@ class AccessIT {
                         .operators("POST /payments/{id}/refunds", "{}")
                         .operators("POST /payments/{id}/retry", "")
                         .operators("POST /payments/{id}/repaid", "")
+                        .socket("GET /page/api/reversals?orders=" + adasOrder)
+                        .andSupport()
                         .operators("GET /simulated-provider", null)
                         .operators("PUT /simulated-provider", "{}")
                         .violations(service.routes()))
                 .isEmpty();
+    }
+
+    @Test
+    void a_customer_learns_only_of_the_refunds_of_their_own_orders() throws Exception {
+        var ada = new UserId(UUID.randomUUID());
+        var order = Surroundings.newOrder();
+        String path = "/page/api/reversals?orders=" + order + "," + Surroundings.newOrder();
+        var client = new TestClient(service.uri());
+        client.post(
+                        "/payments/" + paymentOf(order, ada) + "/refunds",
+                        "{}",
+                        "Authorization",
+                        "Bearer " + TestTokens.operator(),
+                        "Idempotency-Key",
+                        "all")
+                .json(202);
+
+        assertThat(client.get(path, "Authorization", "Bearer " + TestTokens.customer(ada.toString()))
+                        .text())
+                .isEqualTo("{\"%s\":\"REFUNDED\"}".formatted(order));
+        assertThat(client.get(
+                                path,
+                                "Authorization",
+                                "Bearer "
+                                        + TestTokens.customer(UUID.randomUUID().toString()))
+                        .text())
+                .isEqualTo("{}");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static dev.warren.system.page.Visit.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.tour.Damage;
@@ -44,11 +45,25 @@ class DeadLettersPageIT {
 
     @Test
     void dead_letters_are_forecast_edited_redriven_and_discarded() throws Exception {
-        new Damage(system.broker().administrator()).of(ForeignLetters.cancelledOrders(door, 4));
+        var orders = ForeignLetters.cancelledOrders(door, 4);
+        new Damage(system.broker().administrator()).of(orders);
+        String order = orders.get(1).get("id").asText();
+        visit.open("#/orders/" + order);
+        visit.sees("order-letters", "1 message of this order could not be handled");
+        visit.section("order-letters").locator("a").click();
+        visit.sees("Dead letter id");
+        visit.open("#/dead-letters");
+        visit.page().getByRole(AriaRole.SEARCHBOX).fill(order);
+        visit.press("Enter");
+        visit.sees("Results for " + order);
+        assertThat(visit.row("is not a string")).containsText(order);
+        visit.isAccessible();
+
         visit.page().locator("#alerts a:has-text('4 dead letters parked')").click();
         assertThat(visit.row("is not a string")).containsText("user-service");
         visit.isAccessible();
         visit.row("is not a string").locator("a").click();
+        assertThat(visit.row(order)).hasCount(1);
 
         visit.button("Forecast").click();
         finish("Run forecast", "0 of 4 would be handled");

@@ -73,6 +73,77 @@ class PageIT {
     }
 
     @Test
+    void events_are_listed_opened_paused_and_limited_to_one_order() throws IOException {
+        visit.open("#/live");
+        visit.sees("connection", "Connected");
+        String user = register();
+        String first = place(user, "pm_card_visa");
+        Locator confirmed = event(first, "order.confirmed.v1");
+        assertThat(confirmed).containsText("order → notification");
+
+        visit.button("Pause list").click();
+        String second = place(user, "pm_card_declined");
+        visit.sees("events", Pattern.compile("Paused\\. [1-9]\\d* new event"));
+        assertThat(event(second, "order.placed")).hasCount(0);
+        confirmed.click();
+        assertThat(visit.dialog()).containsText("\"orderId\": \"" + first);
+        visit.isAccessible();
+        visit.inDialog("List only this order").click();
+        visit.button("Resume list").click();
+        visit.sees("events", "Only one order");
+        assertThat(event(second, "order.placed")).hasCount(0);
+
+        visit.button("List all orders").click();
+        assertThat(event(second, "order.cancelled.v1")).containsText("order → notification, payment, user");
+        assertThat(confirmed).hasCount(1);
+    }
+
+    private Locator event(String order, String type) {
+        return visit.page()
+                .locator(".events button:has-text('%s'):has-text('%s')".formatted(type, order.substring(28)));
+    }
+
+    @Test
+    void an_order_that_is_refunded_with_the_amount_shown_no_longer_looks_ready_to_ship() throws IOException {
+        String user = door.post("/users", Orders.user("Grace", "grace@example.com", "5000.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+        String order = door.post("/orders", Orders.order(user, "desk", 1, "1204.50", "pm_card_visa"))
+                .expect(202)
+                .get("id")
+                .asText();
+        visit.open("#/orders/" + order);
+        visit.sees("order-state", "Confirmed");
+
+        visit.act("Refund", "1,204.50 EUR");
+
+        visit.sees("order-state", "should not be shipped");
+        visit.button("Mark as fulfilled").click();
+        assertThat(visit.dialog()).containsText("The whole payment is refunded");
+        assertThat(visit.inDialog("Fulfill anyway")).isVisible();
+        visit.open("#/orders?stage=CONFIRMED");
+        assertThat(visit.row(order.substring(28))).containsText("Refunded");
+    }
+
+    @Test
+    void a_service_is_paused_and_resumed() {
+        visit.open("#/services");
+        Locator card = visit.page().locator(".services [data-key=notification-service]");
+        card.getByText("Pause", new Locator.GetByTextOptions().setExact(true)).click();
+        visit.dialog().locator("input").fill(MARKUP);
+        visit.inDialog("Pause").click();
+        try {
+            visit.sees("alerts", "notification-service is paused");
+            assertThat(card).containsText(MARKUP);
+            visit.isAccessible();
+        } finally {
+            visit.act("Resume");
+        }
+        assertThat(visit.section("alerts")).not().containsText("paused");
+    }
+
+    @Test
     void a_pointer_that_rests_on_the_list_does_not_stop_its_updates() throws IOException {
         String user = register();
         place(user, "pm_card_visa");
@@ -197,13 +268,22 @@ class PageIT {
             signIn(guest, tokens.customer(UUID.fromString(customer), TOKEN_LIFE), "Live", "Orders");
             guest.open("#/live");
             assertThat(guest.page().locator(".latest a")).hasCount(1);
-            assertThat(guest.page().locator("main button")).hasText(new String[] {"Play animation"});
-            guest.page().locator(".latest a").click();
+            assertThat(guest.page().locator("main button:not(.events *)"))
+                    .hasText(new String[] {"Play animation", "Pause list", "Find"});
+            guest.sees("connection", "Connected");
+            String foreign = place(register(), "pm_card_visa");
+            door.post("/orders/" + paid + "/fulfill").expect(202);
+            guest.sees("events", "order.fulfilled.v1");
+            assertThat(guest.section("events")).not().containsText(foreign.substring(28));
+            place(customer, "pm_card_visa");
+            assertThat(guest.page().locator(".latest a")).hasCount(2);
+            guest.page().locator(".latest a").first().click();
             guest.sees("Paid");
+            guest.sees("Order confirmed Sent");
             assertThat(guest.page().locator("main button").allTextContents()).containsOnly("Cancel order", "Read");
             assertThat(guest.section("view")).not().containsText("Notes");
             guest.act("Cancel order");
-            guest.sees("order-state", "Cancelled");
+            guest.sees("order-state", "Cancelled: requested by the customer");
 
             signOut(guest);
             signIn(guest, tokens.operator("olga", TOKEN_LIFE), "Live", "Orders", "Waiting", "Services", "Dead letters");
@@ -225,6 +305,7 @@ class PageIT {
         support.sees("Sent");
         support.button("Read").click();
         assertThat(support.dialog()).containsText("we have received your payment");
+        assertThat(support.dialog()).containsText("1 x book: EUR 12.50");
         support.isAccessible();
         support.inDialog("Close").click();
         support.act("Send again");
@@ -259,7 +340,7 @@ class PageIT {
             support.sees("order-state", Pattern.compile("Waiting for payment-service .* The deadline is"));
             support.act("Resend request");
             support.act("Cancel order");
-            support.sees("order-state", "Cancelled: requested by the customer");
+            support.sees("order-state", "Cancelled: requested by staff");
         } finally {
             door.put("/simulated-provider", Map.of()).expect(200);
         }

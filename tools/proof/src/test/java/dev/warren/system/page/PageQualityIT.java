@@ -80,6 +80,7 @@ class PageQualityIT {
             visit.sees("connection", "Connected");
             try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, Duration.ZERO)) {
                 visit.sees(Pattern.compile("The dots show 1 order in \\d+"));
+                visit.sees("events", Pattern.compile("the events of 1 order in \\d+"));
                 visit.page().waitForFunction("document.querySelector('#dots circle')");
                 int accepted = orders.stop().size();
                 visit.button("Pause animation").click();
