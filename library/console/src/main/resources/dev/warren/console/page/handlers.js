@@ -34,7 +34,7 @@ export function handlersView(source, {mayChange}) {
     return h("ul", {class: "rows"}, h("li", null,
       h("div", null, h("strong", null, overview.decider), pause ? pausedBy(pause) : detail("A decider consumes all events of this service.")),
       h("span", null, stateBadge(pause ? "paused" : "up", false, overview.health)),
-      mayChange && deciderButton(source, overview)));
+      mayChange && h("span", null, deciderButton(source, overview))));
   }
 
   return {
