@@ -2,6 +2,7 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.events.EventMessages;
@@ -19,6 +20,7 @@ import dev.warren.saga.store.Programs;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /** What the console reads and changes beyond the stable API of {@link Warren}. Thread-safe. */
 @API(status = INTERNAL)
@@ -90,6 +92,17 @@ public final class Operations {
     /** Returns empty for a service with a decider. */
     public Optional<Handlers> handlers() {
         return engine.service().handlers();
+    }
+
+    /** Returns the name under which the decider is paused, or empty for a service with handlers. */
+    @ApiStatus.Internal
+    public Optional<String> decider() {
+        return engine.service().runtime().deciderPauses().map(it -> service);
+    }
+
+    @ApiStatus.Internal
+    public Optional<ServicePauses> pauses() {
+        return handlers().map(Handlers::pauses).or(engine.service().runtime()::deciderPauses);
     }
 
     public String service() {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,6 +140,22 @@ public final class Warren implements AutoCloseable {
      */
     public static ContractServiceBuilder service(Participant participant, Contract<?> contract, Messaging engine) {
         return new ContractServiceBuilder(participant, contract, engine);
+    }
+
+    /**
+     * Returns a view, for a console, of the service that an engine already runs. Closing it leaves the engine running.
+     *
+     * @throws IllegalStateException if the engine runs no service
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public static Warren runningOn(Messaging messaging) {
+        RunningService service = messaging
+                .engine()
+                .started()
+                .orElseThrow(() -> new IllegalStateException("The service has not started yet"));
+        var description = new Description(service.participant(), service.contract());
+        return new Warren(new ServiceParts(description, messaging.engine(), null));
     }
 
     /**

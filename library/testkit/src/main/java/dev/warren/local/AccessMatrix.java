@@ -62,6 +62,8 @@ public final class AccessMatrix {
                 "GET /services",
                 "GET /services/{name}",
                 "GET /traces/{traceId}",
+                "GET /page/api/console/{+path}",
+                "POST /page/api/console/{+path}",
                 "GET /dead-letters",
                 "GET /dead-letters/forecast",
                 "GET /dead-letters/{id}",

@@ -2,6 +2,7 @@ package dev.warren.messaging.batch;
 
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.log.ProblemLog;
@@ -52,6 +53,8 @@ final class DeadlineWatch<S, I> {
     private @Nullable Instant failedAt;
     private volatile boolean deadlinesExpected = true;
     private volatile int overdue;
+    private volatile boolean isPaused;
+    private volatile Sql.Work<Boolean> pauseQuery = transaction -> false;
 
     /** A time at which a deadline that is still open had already expired; null if none has. */
     private volatile @Nullable Instant dueSince;
@@ -85,6 +88,17 @@ final class DeadlineWatch<S, I> {
     /** Deadlines may expire only while messages go out, and only after they were extended by the time they did not. */
     boolean deadlinesRun() {
         return outgoing.isPublishing() && outageCounted;
+    }
+
+    /** A pause counts as an outage: no deadline expires, and all are extended afterwards. From any thread. */
+    void pause(boolean paused) {
+        isPaused = paused;
+        polls.wake();
+    }
+
+    /** Has each poll ask whether the service is paused. */
+    void readPauseWith(Sql.Work<Boolean> query) {
+        pauseQuery = query;
     }
 
     /** Whether a deadline may expire before the next poll. */
@@ -142,7 +156,7 @@ final class DeadlineWatch<S, I> {
      */
     void run(Instant now) throws SQLException {
         boolean wasPublishing = publishing;
-        publishing = outgoing.isPublishing();
+        publishing = outgoing.isPublishing() && !isPaused;
         outageCounted &= publishing;
         if (publishing && !wasPublishing) {
             polls.hurry();
@@ -180,8 +194,9 @@ final class DeadlineWatch<S, I> {
             // ended.
             database.publishing().lastAt(transaction);
         }
+        boolean isRunning = !pauseQuery.in(transaction) && publishing;
         boolean isIdle = polls.begin()
-                && publishing
+                && isRunning
                 && states.due(transaction, now.plus(FAR), 1).isEmpty();
         if (isIdle) {
             sweep.checkWhileIdle(transaction, now);
@@ -192,7 +207,7 @@ final class DeadlineWatch<S, I> {
         overdue = deadlinesExpected
                 ? states.due(transaction, now, MOST_OVERDUE_COUNTED).size()
                 : 0;
-        dueSince = overdue > 0 && publishing ? oldestDue(transaction, now) : null;
+        dueSince = overdue > 0 && isRunning ? oldestDue(transaction, now) : null;
         polledAt = System.nanoTime();
         return isIdle;
     }

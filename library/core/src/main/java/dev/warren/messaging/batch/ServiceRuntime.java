@@ -22,6 +22,7 @@ import dev.warren.messaging.consume.Deliveries;
 import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.consume.QueueMovement;
 import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.TableOwner;
@@ -65,6 +66,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +109,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     private final Listener listener;
     private final Optional<CatchUp> catchUp;
     private final Optional<QueueConsumer> handlers;
+    private final Optional<DeciderPause> pause;
     private final Thread sweeping;
     private final Optional<Thread> deciding;
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -215,6 +218,8 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         if (this.handlers.isEmpty()) {
             deliveries.addForAllTypes(deciderRoute(new Recipient(participant, null), participant.queue()));
         }
+        pause = decider.filter(it -> this.handlers.isEmpty())
+                .map(it -> new DeciderPause(participant.name(), resources.database(), it.deadlines));
         listener = new Listener(
                 consuming,
                 participant.queue(),
@@ -280,8 +285,21 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());
         Predicate<String> mayWait = queue -> catchUp.map(CatchUp::trouble).isPresent()
+                || (isPaused() && queue.equals(participant.queue()))
                 || handlers.filter(it -> it.mayWait(queue)).isPresent();
         progress.add(Kind.BACKLOG, new QueueMovement(queues, depths, open, mayWait));
+    }
+
+    /** Returns the pauses of a service that has only a decider. */
+    @ApiStatus.Internal
+    public Optional<ServicePauses> deciderPauses() {
+        return pause.map(it -> it.pauses);
+    }
+
+    /** Returns whether an operator has paused the decider. */
+    @ApiStatus.Internal
+    public boolean isPaused() {
+        return pause.filter(DeciderPause::isPaused).isPresent();
     }
 
     public Commands<I, S> commands() {
@@ -473,6 +491,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     private List<String> checkTables() throws SQLException {
         List<String> problems = owner.register();
+        if (problems.isEmpty() && pause.isPresent()) {
+            pause.get().start();
+        }
         return problems.isEmpty() && handlers.isPresent() ? handlers.get().checkStoredState() : problems;
     }
 
@@ -500,7 +521,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 () -> {
                     // The service's queue comes last, so that its notification finds the others started.
                     handlers.ifPresent(QueueConsumer::start);
-                    listener.start(gate);
+                    listener.start(pause.map(it -> it.and(gate)).orElse(gate));
                 },
                 listener::close);
     }

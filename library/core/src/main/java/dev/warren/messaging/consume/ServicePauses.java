@@ -1,6 +1,7 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.log.ProblemLog;
@@ -71,17 +72,23 @@ public final class ServicePauses {
 
     /** Reads the pauses and applies them to this instance. Blocks. */
     public synchronized void refresh() throws SQLException, InterruptedException {
-        current = Sql.select(
-                        database,
-                        SELECT,
-                        row -> Map.entry(
-                                row.text("handler"),
-                                new Pause(row.text("actor"), row.text("reason"), row.time("since"))),
-                        service)
-                .stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-        target.pause(current.keySet());
+        target.pause(store(Sql.select(database, SELECT, ServicePauses::pause, service)));
         readAt = System.nanoTime();
+    }
+
+    /** Reads the pauses in the caller's transaction, and returns the paused handlers for the caller to apply. */
+    public Set<String> read(Connection transaction) throws SQLException {
+        return store(Sql.select(transaction, SELECT, ServicePauses::pause, service));
+    }
+
+    private Set<String> store(List<Map.Entry<String, Pause>> rows) {
+        var read = rows.stream().collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+        current = read;
+        return read.keySet();
+    }
+
+    private static Map.Entry<String, Pause> pause(Row row) throws SQLException {
+        return Map.entry(row.text("handler"), new Pause(row.text("actor"), row.text("reason"), row.time("since")));
     }
 
     /** Polls until the service stops. */

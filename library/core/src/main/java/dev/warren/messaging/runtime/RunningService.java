@@ -275,11 +275,18 @@ public final class RunningService {
                 .ifPresent(it -> details.put("requests", it));
         declaration.flatMap(Declaration::journalProblem).ifPresent(it -> details.put("journal", it));
         handlers.ifPresent(it -> it.describe(details));
+        if (runtime.isPaused()) {
+            details.put("handlers", Map.of(participant.name(), "paused"));
+        }
         return details;
     }
 
     public Participant participant() {
         return participant;
+    }
+
+    public Contract<?> contract() {
+        return contract;
     }
 
     public ServiceRuntime<?, ?, ?, ?, ?> runtime() {

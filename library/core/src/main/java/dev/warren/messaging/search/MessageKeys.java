@@ -34,8 +34,13 @@ public record MessageKeys(Decoder decoder) {
     private static final Logger log = LoggerFactory.getLogger(MessageKeys.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final List<String> HEADERS =
-            List.of("cloudEvents:subject", "cloudEvents_subject", "cloudEvents:id", "warren-original-message-id");
+    private static final List<String> HEADERS = List.of(
+            "cloudEvents:subject",
+            "cloudEvents_subject",
+            "cloudEvents:id",
+            "cloudEvents:correlationid",
+            "cloudEvents_correlationid",
+            "warren-original-message-id");
     private static final int MOST_VALUES = 30;
     private static final int LONGEST_SHOWN = 200;
 

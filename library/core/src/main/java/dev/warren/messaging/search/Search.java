@@ -51,10 +51,15 @@ public record Search(SearchIndex index, StoredMessages messages, Set<String> sag
             boolean isComplete) {}
 
     public Result find(String text) throws SQLException {
+        return find(text, List.of(Table.values()));
+    }
+
+    /** Leaves out the other tables of messages, whose new rows a search would have to index first. */
+    public Result find(String text, List<Table> tables) throws SQLException {
         List<UUID> keys = MessageKeys.ofQuery(text);
         boolean isComplete = true;
         var found = new EnumMap<Table, List<UUID>>(Table.class);
-        for (Table table : Table.values()) {
+        for (Table table : tables) {
             isComplete &= index.catchUp(table, CATCH_UP);
             String rank = table == Table.DEAD_LETTERS ? "status = 'PARKED'" : "true";
             found.put(
@@ -88,6 +93,8 @@ public record Search(SearchIndex index, StoredMessages messages, Set<String> sag
     }
 
     private static <T> List<T> first(@Nullable List<T> rows) {
-        return Objects.requireNonNull(rows).stream().limit(MOST_FOUND).toList();
+        return Objects.requireNonNullElse(rows, List.<T>of()).stream()
+                .limit(MOST_FOUND)
+                .toList();
     }
 }

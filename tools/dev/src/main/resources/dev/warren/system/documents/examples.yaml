@@ -22,6 +22,7 @@ OrderView: &order
   deliveryCountry: DE
   status: PLACED
   reason: null
+  cancelledByStaff: false
   settled: false
   waitingFor: credit
   deadline: "2026-01-31T12:05:00.123Z"

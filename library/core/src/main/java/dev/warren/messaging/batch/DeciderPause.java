@@ -1,0 +1,73 @@
+package dev.warren.messaging.batch;
+
+import com.rabbitmq.client.Channel;
+import dev.warren.messaging.broker.Listener;
+import dev.warren.messaging.consume.ServicePauses;
+import java.sql.SQLException;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An operator's pause of a service that has only a decider. It is stored under the service's name. Deadlines wait too,
+ * because the replies that would meet them are in the queue. Commands and running effects continue. Thread-safe.
+ */
+final class DeciderPause {
+
+    private static final Logger log = LoggerFactory.getLogger(DeciderPause.class);
+
+    final ServicePauses pauses;
+    private final String service;
+    private final DeadlineWatch<?, ?> deadlines;
+    private volatile boolean isPaused;
+
+    DeciderPause(String service, DataSource database, DeadlineWatch<?, ?> deadlines) {
+        this.service = service;
+        this.deadlines = deadlines;
+        pauses = new ServicePauses(service, database, this::apply);
+    }
+
+    private synchronized void apply(Set<String> paused) {
+        if (isPaused != paused.contains(service)) {
+            isPaused = paused.contains(service);
+            deadlines.pause(isPaused);
+            log.info(
+                    isPaused ? "An operator has paused {}. Its messages and deadlines wait" : "{} is resumed", service);
+        }
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Reads the pause before the first delivery, and then with each poll of the deadlines, which saves a transaction. */
+    void start() throws SQLException {
+        try {
+            pauses.refresh();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("The start was interrupted", e);
+        }
+        deadlines.readPauseWith(transaction -> {
+            apply(pauses.read(transaction));
+            return isPaused;
+        });
+    }
+
+    /** Returns a gate that is also closed during the pause. */
+    Listener.Gate and(Listener.Gate other) {
+        return new Listener.Gate() {
+            @Override
+            public boolean isOpen(boolean isConsuming) {
+                // The other gate probes the database on each call without a consumer, which would be every 250 ms.
+                return !isPaused && other.isOpen(isConsuming);
+            }
+
+            @Override
+            public int unacknowledged(Channel channel) {
+                return other.unacknowledged(channel);
+            }
+        };
+    }
+}
