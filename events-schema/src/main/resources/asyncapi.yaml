@@ -2719,6 +2719,40 @@ components:
           description: The total of the order.
           allOf:
             - $ref: "#/components/schemas/positiveMoney"
+        items:
+          type: array
+          description: "The ordered items, whose sum is the total. Events of earlier releases do not have them."
+          minItems: 1
+          maxItems: 100
+          items:
+            title: Order item
+            type: object
+            description: One line of the order.
+            required:
+              - sku
+              - quantity
+              - unitPrice
+              - taxRate
+            properties:
+              sku:
+                type: string
+                description: The shop's identifier of the product (stock keeping unit).
+                minLength: 1
+                maxLength: 64
+                pattern: "^[^\\p{Cc}\\p{Cs}]*[^\\p{Cc}\\p{Cs}\\p{Z}][^\\p{Cc}\\p{Cs}]*$"
+              quantity:
+                type: integer
+                description: The number of units.
+                minimum: 1
+                maximum: 10000
+              unitPrice:
+                description: "The price of one unit, in the currency of the order."
+                allOf:
+                  - $ref: "#/components/schemas/money"
+              taxRate:
+                type: string
+                description: "The tax rate, as a decimal such as 0.19. It is for information only, and is 0 if there is no tax or the rate is unknown."
+                pattern: "^0(\\.[0-9]{1,4})?$"
     order.cancelled.v1:
       title: Order cancelled
       description: "The order was cancelled. Any reserved credit will be released, and any captured payment refunded."
@@ -2751,6 +2785,9 @@ components:
             - PAYMENT_TIMEOUT
             - PAYMENT_DECLINED
             - BY_CUSTOMER
+        byStaff:
+          type: boolean
+          description: "True if support or an operator cancelled the order, and otherwise absent. The reason is then BY_CUSTOMER, because this version cannot gain a reason."
     order.fulfilled.v1:
       title: Order fulfilled
       description: The shop has shipped or otherwise delivered a confirmed order. The customer can no longer cancel it.
@@ -2872,6 +2909,9 @@ components:
             - PAYMENT_TIMEOUT
             - PAYMENT_DECLINED
             - BY_CUSTOMER
+        byStaff:
+          type: boolean
+          description: "True if support or an operator cancelled the order, and otherwise absent. The reason is then BY_CUSTOMER, because this version cannot gain a reason."
     payment.captured.v1:
       title: Payment captured
       description: The payment provider captured the total of the order.

@@ -3903,6 +3903,7 @@ components:
         - deliveryCountry
         - status
         - reason
+        - cancelledByStaff
         - settled
         - waitingFor
         - deadline
@@ -3937,6 +3938,9 @@ components:
           oneOf:
             - $ref: "#/components/schemas/CancellationReason"
             - type: "null"
+        cancelledByStaff:
+          type: boolean
+          description: whether support or an operator cancelled the order; the reason is then `BY_CUSTOMER`
         settled:
           type: boolean
           description: whether the order is confirmed or cancelled and no credit release or refund is pending
@@ -3987,6 +3991,7 @@ components:
           deliveryCountry: DE
           status: PLACED
           reason: null
+          cancelledByStaff: false
           settled: false
           waitingFor: credit
           deadline: "2026-01-31T12:05:00.123Z"
@@ -4134,6 +4139,7 @@ components:
               deliveryCountry: DE
               status: PLACED
               reason: null
+              cancelledByStaff: false
               settled: false
               waitingFor: credit
               deadline: "2026-01-31T12:05:00.123Z"
@@ -5189,6 +5195,7 @@ components:
               deliveryCountry: DE
               status: PLACED
               reason: null
+              cancelledByStaff: false
               settled: false
               waitingFor: credit
               deadline: "2026-01-31T12:05:00.123Z"
