@@ -108,11 +108,12 @@ public final class PricesCommand extends WritingCommand {
                 .distinct()
                 .filter(it -> !articles.containsKey(it))
                 .toList();
-        // A row with only a SKU looks like a heading, but its price may just have been forgotten.
+        // A SKU in a row or sheet that was passed over may still be for sale.
         var doubtful = others.stream()
                 .filter(it -> alone && contents.passedOver().contains(it))
                 .toList();
-        doubtful.forEach(it -> err().printf("Kept the prices of %s, which is in the file without a price.%n", it));
+        doubtful.forEach(
+                it -> err().printf("Kept the prices of %s, which is in a row or sheet that was not imported.%n", it));
         others = others.stream().filter(it -> !doubtful.contains(it)).toList();
         if (alone) {
             others.forEach(sku -> done(() -> door.delete("/prices?" + parameter("sku", Optional.of(sku)))));

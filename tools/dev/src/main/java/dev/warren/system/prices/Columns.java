@@ -7,8 +7,10 @@ import dev.warren.system.prices.Table.Type;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ final class Columns {
     private final Table table;
     private final List<String> confirmed;
     private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
+    private final Map<Integer, Heading> headings = new HashMap<>();
     private final String currencyOfHeading;
 
     /**
@@ -42,6 +45,12 @@ final class Columns {
         }
         currencyOfHeading = heading(require(Field.AMOUNT)).currency();
         require(Field.SKU);
+        String amounts = name(require(Field.AMOUNT));
+        if (Heading.hasScale(amounts)) {
+            throw new IOException(
+                    "the heading \"%s\" may scale the amounts. Give the full price of one article, under a heading without a number."
+                            .formatted(amounts));
+        }
     }
 
     private void assign(Field field) throws IOException {
@@ -78,20 +87,32 @@ final class Columns {
         return currencyOfHeading;
     }
 
-    /** Returns what may name a currency in the title or in the heading of the amounts, unless that has a known sign. */
-    List<String> announcedCurrencies() {
-        if (CurrencySigns.identify(currencyOfHeading).isPresent()) {
-            return List.of();
-        }
-        List<String> foreign = Heading.foreignWords(name(indexes.getOrDefault(Field.AMOUNT, 0)));
-        return currencyOfHeading.isEmpty() && !foreign.isEmpty() ? foreign : CurrencySigns.within(table.title());
+    /** Returns what may name a currency in the heading of the amounts, unless that has a known sign. */
+    List<String> foreignWordsInHeading() {
+        return currencyOfHeading.isEmpty()
+                ? Heading.foreignWords(name(indexes.getOrDefault(Field.AMOUNT, 0)))
+                : List.of();
     }
 
-    /** Returns what may name a currency in a section row, which can also be a new heading of the amounts. */
-    List<String> announcedCurrencies(Row row, String text) {
-        List<String> signs = CurrencySigns.within(text);
-        String heading = cell(row, Field.AMOUNT).plain();
-        return signs.isEmpty() && Heading.of(heading).names(Field.AMOUNT) ? Heading.foreignWords(heading) : signs;
+    /** Returns the cells of a row, except in the columns that the user wants to ignore. */
+    List<Cell> considered(Row row) {
+        return row.cells().keySet().stream()
+                .filter(it -> !isConfirmed(it))
+                .map(row::cell)
+                .toList();
+    }
+
+    /** Returns the cells, by their heading, that are neither read nor describe the article, such as its market. */
+    Map<String, Cell> groups(Row row) {
+        var groups = new TreeMap<String, Cell>();
+        row.cells().forEach((column, cell) -> {
+            if (!indexes.containsValue(column)
+                    && !isConfirmed(column)
+                    && !headings.computeIfAbsent(column, this::heading).namesDescription()) {
+                groups.merge(name(column), cell, (one, other) -> Cell.text(one.text() + " | " + other.text()));
+            }
+        });
+        return groups;
     }
 
     boolean areThoseOfExport() {
@@ -174,10 +195,11 @@ final class Columns {
                 .toList();
         boolean lacksCurrency = !indexes.containsKey(Field.CURRENCY)
                 && CurrencySigns.identify(currencyOfHeading).isEmpty();
+        boolean isVague = heading(indexes.getOrDefault(Field.AMOUNT, 0)).isVagueAmount();
         var errors = new ArrayList<String>();
         for (int column : ignored) {
             if (!isConfirmed(column)) {
-                Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT))
+                Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT), isVague)
                         .or(() -> Resemblance.toCurrencies(column, rows).filter(it -> lacksCurrency))
                         .map(it ->
                                 ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."

@@ -50,23 +50,14 @@ record Currencies(String heading, @Nullable CurrencyUnit option) {
         return found;
     }
 
-    /**
-     * Returns an error if a row that does not identify its own currency would get another than the text above it names.
-     *
-     * @param announced the codes and signs in the last title, heading or section row that has any
-     */
-    Optional<String> conflict(Cell currency, Cell amount, List<String> announced) {
-        if (announced.isEmpty()
-                || new Currencies("", null).find(currency, amount).isPresent()) {
-            return Optional.empty();
-        }
-        return find(currency, amount)
-                .flatMap(found -> announced.stream()
-                        .filter(it -> !CurrencySigns.canMean(it, found))
-                        .findFirst()
-                        .map(it ->
-                                "currency would be %s, but the text above says \"%s\". Give each row its code in a currency column."
-                                        .formatted(found, it)));
+    /** Returns whether a row's own cells allow a currency that is mentioned elsewhere, as £ allows EGP. */
+    static boolean leavesOpen(Cell currency, Cell amount, String mentioned) {
+        var own = new Currencies("", null);
+        return own.find(currency, amount).isEmpty()
+                || CurrencySigns.identify(mentioned)
+                        .filter(it ->
+                                own.signs(currency, amount).stream().allMatch(sign -> CurrencySigns.canMean(sign, it)))
+                        .isPresent();
     }
 
     /** Beside an amount, only upper case is a code: "12 pen" is not in Peruvian soles. */

@@ -21,6 +21,13 @@ record Heading(String letters, String currency) {
     private static final Pattern UNIT =
             Pattern.compile("(?:/ ?(?i:%1$s)|(?<!_|[ie]n )(?:%1$s|Cup|Pen))$".formatted("cup|pen|top|gel|mop"));
 
+    private static final Pattern DESCRIPTION = Pattern.compile(
+            "(product|item|article|artikel|produkt|produit)?(name|title|description|bezeichnung|beschreibung"
+                    + "|designation|libelle|nom|nombre|descripcion|descrizione|omschrijving)?(?<=.)");
+    /** A date, a year, a tax rate and the number of a price list do not scale an amount. */
+    private static final Pattern HARMLESS_NUMBER = Pattern.compile(
+            "(\\d\\d?[./]){0,2}(?<!\\d)20[1-9]\\d([-/]\\d\\d?){0,2}(?!\\d)|[\\d.,]+ ?%|(?<=\\p{L}) ?\\d$");
+
     /**
      * The values of a price. "Sale price" and "Net price" are not amounts on purpose: the first depends on other
      * columns, and the second lacks the tax.
@@ -111,6 +118,20 @@ record Heading(String letters, String currency) {
                 cells.stream().filter(it -> it.length() < 200).map(Heading::of).toList();
         return Stream.of(Field.SKU, Field.AMOUNT)
                 .allMatch(field -> headings.stream().anyMatch(it -> it.names(field)));
+    }
+
+    /** Returns whether a heading has a number such as that in "Price ('000)" or "Price (€/100)". */
+    static boolean hasScale(String text) {
+        return HARMLESS_NUMBER.matcher(text).replaceAll("").chars().anyMatch(Character::isDigit);
+    }
+
+    /** Returns whether this can also be the heading of quantities or of line totals. */
+    boolean isVagueAmount() {
+        return letters.matches("amount|betrag|montant|importe");
+    }
+
+    boolean namesDescription() {
+        return DESCRIPTION.matcher(letters).matches();
     }
 
     boolean names(Field field) {

@@ -42,7 +42,7 @@ public record PriceFile(
         this(zone, ignoredColumns, sheet, null, notes);
     }
 
-    /** @param passedOver the texts and SKUs of the rows that were taken for headings, notes and totals */
+    /** @param passedOver the texts in headings, notes, totals and other visible sheets, which may be SKUs */
     public record Contents(List<Price> prices, Set<String> passedOver) {}
 
     /** @throws LocalException {@code PRICES_UNREADABLE}, with the lines and columns that are wrong */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class PriceRows {
         this.file = file;
         columns = new Columns(table, file.ignoredColumns());
         currencies = new Currencies(columns.currencyOfHeading(), chosen);
+        passedOver.addAll(table.otherSheets());
     }
 
     Contents read() throws IOException {
@@ -45,7 +47,6 @@ final class PriceRows {
         }
         errors.addAll(columns.review(file.notes()));
         List<Price> prices = prices(articles());
-        Price.contradiction(prices).ifPresent(errors::add);
         if (!errors.isEmpty()) {
             int more = errors.size() - MAX_REPORTED_ERRORS;
             throw new IOException(errors.stream().limit(MAX_REPORTED_ERRORS).collect(Collectors.joining("\n  "))
@@ -69,16 +70,15 @@ final class PriceRows {
                 table.rows().stream().filter(it -> !it.cells().isEmpty()).toList();
         List<Totals.Kind> kinds = Totals.classify(rows, columns, currencies);
         var articles = new ArrayList<Row>();
-        List<String> announced = columns.announcedCurrencies();
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             String sku = columns.cell(row, Field.SKU).text();
             switch (kinds.get(i)) {
-                case LAYOUT -> {
-                    passOver(row, "has no price");
-                    List<String> signs = columns.announcedCurrencies(row, text(row));
-                    announced = signs.isEmpty() ? announced : signs;
-                }
+                case LAYOUT -> passOver(row, "has no price");
+                case AFTER_TOTAL ->
+                    errors.add(
+                            "line %s: \"%s\" follows a total, so it may be a tax or another summary. Delete the row, or the totals above it."
+                                    .formatted(row.number(), sku));
                 case TOTAL, FOOTER -> passOver(row, "is a total");
                 case DOUBTFUL -> errors.add("line %s: %s".formatted(row.number(), doubt(row)));
                 case NAMED_LIKE_TOTAL ->
@@ -91,18 +91,24 @@ final class PriceRows {
             }
             if (kinds.get(i).isArticle()) {
                 articles.add(row);
-                currencies
-                        .conflict(columns.cell(row, Field.CURRENCY), columns.cell(row, Field.AMOUNT), announced)
-                        .ifPresent(it -> errors.add("line %s: %s".formatted(row.number(), it)));
             }
+        }
+        var mentions = new Mentions(table, articles, columns, currencies);
+        for (Row row : articles) {
+            mentions.conflict(row).ifPresent(it -> errors.add("line %s: %s".formatted(row.number(), it)));
         }
         return articles;
     }
 
     private String doubt(Row row) {
         Cell sku = columns.cell(row, Field.SKU);
-        if (sku.equals(Cell.EMPTY) || sku.type() == Type.MERGED) {
+        if (Totals.isMissing(sku)) {
             return "sku must be given in every row of an article, but is missing in \"%.200s\". Enter it, or delete the row."
+                    .formatted(text(row));
+        }
+        if (!Totals.canBeLabel(sku.text()) && Totals.hasLabel(columns.considered(row))) {
+            return ("\"%.200s\" has both a SKU and the label of a total. If it is a total, delete the row, or unmerge and"
+                            + " clear its SKU. Otherwise, pass the heading of the label to --ignore-column.")
                     .formatted(text(row));
         }
         return "\"%s\" may be a total or an article. If it is a total, delete the row. Otherwise, %s."
@@ -115,6 +121,7 @@ final class PriceRows {
 
     private void passOver(Row row, String reason) {
         passedOver.add(text(row));
+        row.cells().values().forEach(it -> passedOver.add(it.text()));
         passedOver.add(Skus.unescape(columns.cell(row, Field.SKU).text()));
         note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text(row)));
     }
@@ -143,13 +150,26 @@ final class PriceRows {
                         .toList(),
                 file.zone());
         var prices = new ArrayList<Price>();
+        var lines = new HashMap<String, List<Long>>();
         for (Row row : rows) {
             try {
-                prices.add(price(row, amounts, dates));
+                Price price = price(row, amounts, dates);
+                prices.add(price);
+                lines.computeIfAbsent(price.sku(), it -> new ArrayList<>()).add(row.number());
             } catch (IllegalArgumentException e) {
                 errors.add("line " + row.number() + ": " + e.getMessage());
             }
         }
+        prices.stream()
+                .collect(Collectors.groupingBy(Price::sku, TreeMap::new, Collectors.toList()))
+                .forEach((sku, ofOne) -> Price.contradiction(ofOne)
+                        .ifPresent(it -> errors.add("%s (lines %.200s%s)"
+                                .formatted(
+                                        it,
+                                        lines.getOrDefault(sku, List.of()).stream()
+                                                .map(String::valueOf)
+                                                .collect(Collectors.joining(", ")),
+                                        table.isWorksheet() ? "; a merged cell counts in each of its rows" : ""))));
         return prices;
     }
 

@@ -58,6 +58,7 @@ record Resemblance(Kind kind, Row row) {
     private static final Pattern MONEY =
             Pattern.compile("-?[\\d.,'’ ]*\\d[.,]-|%1$s ?-?\\d[\\d.,'’ ]*|-?\\d[\\d.,'’ -]*%1$s".formatted(UNIT));
     private static final Pattern DECIMAL = Pattern.compile("[\\d.,'’ ]*\\d[.,]\\d{1,4}");
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,7}");
     private static final Pattern PRICE_HEADING = Pattern.compile(
             "price|preis|prix|precio|prezzo|prijs|cost|special|offer|promo|discount|rabatt|aktion|angebot|msrp|rrp|clearance|franken|dollar");
     /** These name a price only without a measure, unlike "Amount in stock" or "Sales rank". */
@@ -76,8 +77,12 @@ record Resemblance(Kind kind, Row row) {
     private static final Pattern UNIT_OF_MEASURE = Pattern.compile(
             "(?iu)(?:[(\\[]|\\bin )(?:[km]?g|[mck]?m[²³23]?|[mcd]?l|k?wh?|v|m?ah?|bar|°[cf]|%|in|oz|lbs?|[kmg]?hz|[gtm]b|h|min|lm)[)\\]]?$");
 
-    /** @param amount returns the cell with the price of a row */
-    static Optional<Resemblance> of(String name, int column, List<Row> rows, Function<Row, Cell> amount) {
+    /**
+     * @param amount returns the cell with the price of a row
+     * @param isVague whether the amounts may be quantities or line totals, so that their size says nothing
+     */
+    static Optional<Resemblance> of(
+            String name, int column, List<Row> rows, Function<Row, Cell> amount, boolean isVague) {
         List<Row> filled = rows.stream()
                 .filter(it -> it.cell(column).plain().chars().anyMatch(Character::isDigit))
                 .filter(it -> it.cell(column).text().length() < 200)
@@ -92,7 +97,8 @@ record Resemblance(Kind kind, Row row) {
         boolean namesPrices = heading.names(Field.AMOUNT)
                 || !CurrencySigns.within(name).isEmpty()
                 || PRICE_HEADING.matcher(heading.letters()).find()
-                || (!isMeasure && VAGUE_PRICE_HEADING.matcher(heading.letters()).find());
+                || ((!isMeasure || name.contains("%"))
+                        && VAGUE_PRICE_HEADING.matcher(heading.letters()).find());
         boolean areDayNumbers = !isMeasure
                 && filled.stream()
                         .allMatch(it ->
@@ -111,7 +117,14 @@ record Resemblance(Kind kind, Row row) {
                     || (!isFraction && DATE.matcher(cell.plain()).find())) {
                 return Optional.of(new Resemblance(Kind.DATES, row));
             }
+            // Whole numbers are as likely to be the prices as the amounts are, if those are whole too.
+            boolean isRival = isVague
+                    && !isMeasure
+                    && (DECIMAL.matcher(cell.plain()).matches()
+                            || (WHOLE.matcher(cell.plain()).matches()
+                                    && WHOLE.matcher(amount.apply(row).plain()).matches()));
             if (namesPrices
+                    || isRival
                     || MONEY.matcher(cell.plain()).matches()
                     || (areLikePrices && DECIMAL.matcher(cell.plain()).matches())) {
                 return Optional.of(new Resemblance(Kind.PRICES, row));
@@ -123,7 +136,7 @@ record Resemblance(Kind kind, Row row) {
     /** Under an unknown heading, only its size tells another price of an article from an unrelated number. */
     private static boolean isNear(Cell number, Cell price) {
         double ratio = Amounts.estimate(number, 2) / Amounts.estimate(price, 2);
-        return ratio >= 0.5 && ratio <= 2;
+        return ratio >= 0.2 && ratio <= 5;
     }
 
     /** A column of currencies must not be overruled by {@code --currency} because its heading is unknown. */

@@ -46,6 +46,10 @@ final class Sums {
                 .orElse(0);
     }
 
+    boolean isCount(double amount) {
+        return amount > 1 && amount == of("").rows;
+    }
+
     boolean isMean(String currency, double amount) {
         Sum sum = of(currency);
         return sum.rows > 1 && isRounded(sum.amount / sum.rows, amount, 2);

@@ -2,6 +2,7 @@ package dev.warren.system.prices;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -9,10 +10,22 @@ import java.util.regex.Pattern;
  *
  * @param rows the rows below the header that are not empty
  * @param title the text above the header, or empty
+ * @param sheet the name of the worksheet, or empty
+ * @param otherSheets the texts in the visible sheets that are not read
  */
-record Table(List<String> headings, List<Row> rows, String title, boolean isWorksheet) {
+record Table(
+        List<String> headings,
+        List<Row> rows,
+        String title,
+        boolean isWorksheet,
+        String sheet,
+        Set<String> otherSheets) {
     /** The header must be within this many lines from the top. */
     static final int HEADER_LINES = 20;
+
+    Table(List<String> headings, List<Row> rows, String title, boolean isWorksheet) {
+        this(headings, rows, title, isWorksheet, "", Set.of());
+    }
 
     /** @param cells the cells that are not empty, by the index of their column */
     record Row(long number, Map<Integer, Cell> cells) {

@@ -4,11 +4,13 @@ import dev.warren.system.prices.Heading.Field;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.prices.Table.Type;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
@@ -18,10 +20,10 @@ import org.joda.money.CurrencyUnit;
  * costs as much as its parts. A row is therefore a total only if two signs agree, and one sign is never passed in silence.
  */
 final class Totals {
-    private static final String AVERAGE = "average|durchschnitt(?:spreis)?|mittelwert|moyenne";
+    private static final String AVERAGE = "average|avg|durchschnitt(?:spreis)?|mittelwert|moyenne";
     private static final String WORD =
             "(?:(?:grand|sub|sous|sotto|eind)[- ]?)?tota(?:ls?|les?|al|ux)|sum|somme|suma|somma"
-                    + "|(?:zwischen|gesamt|end|teil)?(?:summe|ergebnis)|(?:ins)?gesamt(?:betrag|preis|wert)?|"
+                    + "|(?:zwischen|gesamt|end|teil|netto|brutto)?(?:summe|ergebnis)|(?:ins)?gesamt(?:betrag|preis|wert)?|"
                     + AVERAGE;
     /** These words say what is added up, and make no name of an article. */
     private static final String DETAIL = "prices?|amount|value|cost|items|articles|count|weight|qty|quantity"
@@ -29,8 +31,10 @@ final class Totals {
 
     private static final Pattern LABEL =
             Pattern.compile("(?iu)^(?:%s)(?: (?:%s)){0,3} ?[:.]?$".formatted(WORD, DETAIL));
-    private static final Pattern IN_LABEL = Pattern.compile("(?iu)(?<![^ ])(?:%s)(?![^ :.,])".formatted(WORD));
+    private static final Pattern IN_LABEL = Pattern.compile("(?iu)(?<![^ *(])(?:%s)(?![^ :.,*()])".formatted(WORD));
     private static final Pattern IN_AVERAGE = Pattern.compile("(?iu)" + AVERAGE);
+    private static final Pattern TAX = Pattern.compile("(?i)%|(?<![^ ])(?:vat|tax|gst|mwst|ust|tva|iva|btw)(?![^ .:])");
+    private static final Pattern NO_SKU = Pattern.compile("[-–—\"〃 ]*");
 
     enum Kind {
         LAYOUT,
@@ -42,6 +46,8 @@ final class Totals {
         TOTAL,
         /** A label without a matching sum, which is a total only if no article follows. */
         FOOTER,
+        /** Looks like an article, but stands where taxes and other summaries do. */
+        AFTER_TOTAL,
         DOUBTFUL;
 
         boolean isArticle() {
@@ -53,6 +59,8 @@ final class Totals {
     private final Currencies currencies;
     private final Sums sums = new Sums();
     private final Map<String, Double> lastAmounts = new HashMap<>();
+    private final Map<Long, Integer> summedRows = new HashMap<>();
+    private final Set<Cell> labelsOfArticles = new HashSet<>();
     private String lastCurrency = "";
 
     private Totals(Columns columns, Currencies currencies) {
@@ -62,6 +70,14 @@ final class Totals {
 
     static boolean canBeLabel(String sku) {
         return IN_LABEL.matcher(Cell.text(sku).plain()).find();
+    }
+
+    static boolean isMissing(Cell sku) {
+        return sku.type() == Type.MERGED || NO_SKU.matcher(sku.plain()).matches();
+    }
+
+    static boolean hasLabel(List<Cell> cells) {
+        return cells.stream().anyMatch(it -> LABEL.matcher(it.plain()).matches());
     }
 
     /** Returns the kind of each row, which is never {@link Kind#FOOTER}. */
@@ -86,7 +102,38 @@ final class Totals {
                 kinds[i] = isDoubtful ? Kind.DOUBTFUL : Kind.TOTAL;
             }
         }
+        totals.markRowsAfterTotals(rows, kinds);
         return List.of(kinds);
+    }
+
+    /**
+     * Rows after a total are articles only if they have a subtotal of their own. If the total names its section, as in
+     * "Total teas", a new heading or any later total suffices.
+     */
+    private void markRowsAfterTotals(List<Row> rows, Kind[] kinds) {
+        var open = new ArrayList<Integer>();
+        boolean followsTotal = false;
+        boolean isNamed = false;
+        for (int i = 0; i < kinds.length; i++) {
+            Row row = rows.get(i);
+            if (kinds[i] == Kind.TOTAL) {
+                int summed = summedRows.getOrDefault(row.number(), 0);
+                if (!isNamed && (summed == 0 || summed > open.size())) {
+                    open.forEach(it -> kinds[it] = Kind.AFTER_TOTAL);
+                }
+                open.clear();
+                followsTotal = true;
+                isNamed = has(row, IN_LABEL) && !has(row, LABEL);
+            } else if (kinds[i] == Kind.LAYOUT && isNamed && open.isEmpty()) {
+                followsTotal = false;
+            } else if (kinds[i].isArticle() && followsTotal) {
+                open.add(i);
+                if (TAX.matcher(columns.cell(row, Field.SKU).plain()).find()) {
+                    kinds[i] = Kind.AFTER_TOTAL;
+                }
+            }
+        }
+        open.forEach(it -> kinds[it] = Kind.AFTER_TOTAL);
     }
 
     private Kind next(Row row) {
@@ -100,7 +147,9 @@ final class Totals {
             sums.add(currency, amount);
             lastAmounts.put(currency, amount);
             lastCurrency = currency;
+            row.cells().values().stream().filter(it -> canBeLabel(it.text())).forEach(labelsOfArticles::add);
         } else {
+            summedRows.put(row.number(), sums.rowsThatAddUpTo(currency, amount));
             sums.startSection();
         }
         return kind;
@@ -114,25 +163,36 @@ final class Totals {
         boolean isDated = Stream.of(Field.FROM, Field.UNTIL)
                 .anyMatch(it -> columns.cell(row, it).text().chars().anyMatch(Character::isDigit));
         int summed = sums.rowsThatAddUpTo(currency, amount);
-        if (sku.equals(Cell.EMPTY) || sku.type() == Type.MERGED) {
-            // With other dates or another currency, the row can continue the article above it.
-            boolean isSum = summed > 1 && (currency.isEmpty() || currency.equals(lastCurrency) || has(row, IN_LABEL));
-            return !isDated && (isFormula || isSum || has(row, LABEL)) ? Kind.TOTAL : Kind.DOUBTFUL;
+        // Older exports do not mark articles that are named like a total.
+        boolean isExported = columns.areThoseOfExport() && hasCurrency && !isFormula;
+        if (isMissing(sku) && !(isExported && sku.text().matches("[^-]+"))) {
+            // With other dates, another currency or a name, the row can be an article whose SKU was left out.
+            boolean isSum = summed > 1
+                    && (has(row, IN_LABEL) || (!hasName(row) && (currency.isEmpty() || currency.equals(lastCurrency))));
+            boolean isLabeled = has(row, LABEL) && (currency.isEmpty() || lastAmounts.containsKey(currency));
+            return !isDated && (isFormula || isSum || isLabeled) ? Kind.TOTAL : Kind.DOUBTFUL;
         }
         if (sku.text().startsWith("'")) {
             return Kind.ARTICLE;
         }
-        // Older exports do not mark articles that are named like a total.
-        boolean isExported = columns.areThoseOfExport() && hasCurrency && !isFormula;
         if (!canBeLabel(sku.text())) {
             if (isFormula) {
                 return !isDated && has(row, LABEL) ? Kind.TOTAL : Kind.DOUBTFUL;
+            }
+            // A row of totals often counts the articles in their column.
+            if (has(row, LABEL) && sku.text().matches("\\d+( \\p{L}+)?")) {
+                return Kind.DOUBTFUL;
             }
             return summed > 1 ? Kind.ADDS_UP : Kind.ARTICLE;
         }
         boolean isLabel = LABEL.matcher(sku.plain()).matches();
         boolean isAverage = IN_AVERAGE.matcher(sku.plain()).find();
         boolean isTooLow = amount < lastAmounts.getOrDefault(currency, 0.0);
+        if (!isExported
+                && !isFormula
+                && (summed == 0 ? !isLabel && sums.isCount(amount) : summed == 1 && hasCurrency)) {
+            return Kind.DOUBTFUL;
+        }
         if (isExported || (!isLabel && !isAverage && !isFormula && summed == 0 && (isDated || isTooLow))) {
             return Kind.NAMED_LIKE_TOTAL;
         }
@@ -149,8 +209,18 @@ final class Totals {
         return hasCurrency || isTooLow ? Kind.DOUBTFUL : Double.isNaN(amount) ? Kind.TOTAL : Kind.FOOTER;
     }
 
-    private static boolean has(Row row, Pattern label) {
-        return row.cells().values().stream()
+    private boolean hasName(Row row) {
+        return columns.considered(row).stream()
+                .filter(it -> it.type() == Type.TEXT
+                        && !it.equals(columns.cell(row, Field.AMOUNT))
+                        && !it.equals(columns.cell(row, Field.CURRENCY)))
+                .anyMatch(it -> it.text().chars().anyMatch(Character::isLetter));
+    }
+
+    /** A word that articles have too, such as the brand Total, is no label. */
+    private boolean has(Row row, Pattern label) {
+        return columns.considered(row).stream()
+                .filter(it -> !labelsOfArticles.contains(it))
                 .anyMatch(it -> label.matcher(it.plain()).find());
     }
 }

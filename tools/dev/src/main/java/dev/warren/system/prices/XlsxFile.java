@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
@@ -37,6 +38,7 @@ final class XlsxFile {
     /** @param chosen the name of a sheet, or null for the only visible one with prices */
     static Optional<Table> read(Path file, @Nullable String chosen, Consumer<String> notes) throws IOException {
         var tables = new LinkedHashMap<String, Table>();
+        var otherSheets = new HashSet<String>();
         XlsxParts parts = inspect(file);
         try (var workbook = open(file, parts)) {
             List<String> names = workbook.getSheets().map(Sheet::getName).toList();
@@ -45,10 +47,15 @@ final class XlsxFile {
             }
             for (Sheet sheet : workbook.getSheets().toList()) {
                 String name = sheet.getName();
-                Optional<Table> table =
-                        (chosen == null ? sheet.getVisibility() == SheetVisibility.VISIBLE : name.equals(chosen))
-                                ? table(rows(sheet, parts), parts.sheet(name).merges())
-                                : Optional.empty();
+                boolean isVisible = sheet.getVisibility() == SheetVisibility.VISIBLE;
+                NavigableMap<Integer, Row> rows =
+                        isVisible || name.equals(chosen) ? rows(sheet, parts) : new TreeMap<>();
+                Optional<Table> table = (chosen == null ? isVisible : name.equals(chosen))
+                        ? table(rows, parts.sheet(name).merges())
+                        : Optional.empty();
+                if (table.isEmpty()) {
+                    rows.values().forEach(row -> row.cells().values().forEach(it -> otherSheets.add(it.text())));
+                }
                 table.ifPresentOrElse(
                         it -> tables.put(name, it), () -> notes.accept("Ignored sheet: \"%s\".".formatted(name)));
             }
@@ -66,7 +73,10 @@ final class XlsxFile {
             throw new IOException(
                     "the sheets %s all contain prices. Choose one with --sheet.".formatted(tables.keySet()));
         }
-        return tables.values().stream().findFirst();
+        return tables.entrySet().stream().findFirst().map(it -> {
+            Table table = it.getValue();
+            return new Table(table.headings(), table.rows(), table.title(), true, it.getKey(), otherSheets);
+        });
     }
 
     private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
