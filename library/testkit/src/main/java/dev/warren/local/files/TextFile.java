@@ -16,6 +16,7 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ public record TextFile(Path path) {
     /** Stands for bytes that are none of the encoding: Unicode keeps it out of every text. */
     private static final char UNREADABLE = '\uFFFF';
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    /** Each of several joined files can begin with one. Within a line, the character is data. */
+    private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("^\uFEFF+");
 
     /** What is done with a line; its number counts from 1. */
     @FunctionalInterface
@@ -55,7 +57,7 @@ public record TextFile(Path path) {
         try (var reader = open()) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 number++;
-                String text = line.replace(BYTE_ORDER_MARK, "").stripTrailing();
+                String text = BYTE_ORDER_MARKS.matcher(line).replaceFirst("").stripTrailing();
                 if (text.indexOf(UNREADABLE) >= 0 || text.indexOf('\0') >= 0) {
                     throw unreadable(number, "is not UTF-8 or UTF-16 text. Save the file as UTF-8 text.", null);
                 }

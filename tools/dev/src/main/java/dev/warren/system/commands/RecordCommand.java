@@ -28,7 +28,8 @@ public final class RecordCommand extends WritingCommand {
     @Override
     public Integer call() throws InterruptedException {
         var events = Recording.of(order, Running.in(Home.here()).administrator(), LIMIT);
-        events.forEach(out()::println);
+        // JSON allows U+FFFF as it is, but the reader of event files takes it for bytes of another encoding.
+        events.forEach(it -> out().println(String.valueOf(it).replace("\uFFFF", "\\uFFFF")));
         return 0;
     }
 }
