@@ -95,7 +95,7 @@ public record MailText(String subject, String plain, String html) {
             case PAYMENT_DECLINED -> "Your payment was declined.";
             case BY_CUSTOMER ->
                 byStaff
-                        ? "We have cancelled it. If you did not expect this, please contact us."
+                        ? "Our staff made this change. If you did not expect it, please contact us."
                         : "You asked us to cancel it.";
         };
     }

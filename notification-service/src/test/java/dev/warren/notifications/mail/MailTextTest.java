@@ -75,8 +75,9 @@ class MailTextTest {
                 new OrderEvent.FreeOrderCancelled(ORDER, ADA, zero, BY_CUSTOMER, true))) {
             var text = mailAbout(event);
             assertThat(List.of(text.plain(), text.html()))
-                    .allSatisfy(it ->
-                            assertThat(it).contains("We have cancelled it").doesNotContain("You asked"));
+                    .allSatisfy(it -> assertThat(it)
+                            .contains("Our staff made this change")
+                            .doesNotContain("You asked"));
         }
     }
 
