@@ -25,7 +25,8 @@ function ofMessaging({ database, broker, publishing, outboxPending = 0, outbox, 
       .filter(([, value]) => typeof value === "string" && value !== "up")
       .map(([name, value]) => `${name}: ${value}`),
   ].filter(Boolean);
-  return troubles.length > 0 || consuming === "yes" ? troubles : [`not consuming messages (${consuming})`];
+  // An operator's pause has its own badge and alert.
+  return troubles.length > 0 || ["yes", "paused: by an operator"].includes(consuming) ? troubles : [`not consuming messages (${consuming})`];
 }
 
 function ofOthers(details) {

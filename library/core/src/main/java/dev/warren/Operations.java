@@ -100,6 +100,12 @@ public final class Operations {
         return engine.service().runtime().deciderPauses().map(it -> service);
     }
 
+    /** Returns why the decider must not be paused. */
+    @ApiStatus.Internal
+    public Optional<String> pauseRefusal() {
+        return engine.service().runtime().pauseRefusal();
+    }
+
     @ApiStatus.Internal
     public Optional<ServicePauses> pauses() {
         return handlers().map(Handlers::pauses).or(engine.service().runtime()::deciderPauses);

@@ -55,6 +55,10 @@ final class ServiceRoutes {
 
     private static Object pause(Call call) throws SQLException, InterruptedException {
         String name = handler(call);
+        Optional<String> refusal = call.operations().pauseRefusal();
+        if (refusal.isPresent()) {
+            throw new Problem(409, "PAUSE_REFUSED", refusal.get());
+        }
         Optional<String> reason = call.parameters().optional("reason");
         String target = "handler " + name + (isForService(call) ? " in all instances" : "")
                 + reason.map(": "::concat).orElse("");

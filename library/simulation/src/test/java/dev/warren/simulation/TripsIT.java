@@ -60,6 +60,12 @@ class TripsIT {
             String passed = "select id from trips where deadline <= ? order by deadline limit ?";
             return Sql.select(connection, passed, row -> new TimedOut(row.id("id")), now, limit);
         }
+
+        @Override
+        public void postpone(Connection transaction, Duration by) throws SQLException {
+            String extend = "update trips set deadline = deadline + ? * interval '1 ms' where deadline is not null";
+            Sql.update(transaction, extend, by.toMillis());
+        }
     }
 
     @Test

@@ -24,6 +24,12 @@ record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider
     }
 
     private Advice ofService(String service, Wait wait) {
+        if (messaging.runtime().filter(it -> it.isPaused()).isPresent()) {
+            return new Advice(
+                    "order-service, which is paused",
+                    "ask an operator to resume order-service; the deadlines are extended by the pause",
+                    false);
+        }
         if (!"up".equals(messaging.health().get("broker"))) {
             return new Advice(
                     "the broker", "restore the connection to the broker; check it with ./warren status", false);

@@ -112,6 +112,8 @@ class DeadLettersHttpIT {
                             .at("/details/messaging/details/handlers/order-service")
                             .asText())
                     .isEqualTo("paused");
+            assertThat(service.get("/health").text()).contains("paused: by an operator");
+            assertThat(service.get("/prometheus").text()).containsPattern("\\nwarren_handler_paused\\S* 1");
             answered = place();
             overdue = place();
             service.say(

@@ -13,6 +13,7 @@ import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -73,6 +74,10 @@ public final class PaymentStates implements States<OrderId, Payment, PaymentInpu
                 limit,
                 limit);
     }
+
+    /** No deadline of a payment waits for another service, so none is extended. Stating this permits a pause. */
+    @Override
+    public void postpone(Connection transaction, Duration by) {}
 
     @Override
     public Map<PaymentInput, String> steps(Connection connection, Collection<PaymentInput> due) throws SQLException {

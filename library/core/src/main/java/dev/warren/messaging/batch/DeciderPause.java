@@ -1,10 +1,15 @@
 package dev.warren.messaging.batch;
 
 import com.rabbitmq.client.Channel;
+import dev.warren.messaging.States;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.consume.ServicePauses;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,14 +23,37 @@ final class DeciderPause {
     private static final Logger log = LoggerFactory.getLogger(DeciderPause.class);
 
     final ServicePauses pauses;
+    final Optional<String> refusal;
     private final String service;
     private final DeadlineWatch<?, ?> deadlines;
     private volatile boolean isPaused;
 
-    DeciderPause(String service, DataSource database, DeadlineWatch<?, ?> deadlines) {
+    DeciderPause(String service, DataSource database, States<?, ?, ?> states, DeadlineWatch<?, ?> deadlines) {
+        refusal = refusal(states);
         this.service = service;
         this.deadlines = deadlines;
         pauses = new ServicePauses(service, database, this::apply);
+    }
+
+    /** Deadlines that are not extended would expire on resuming, before the replies that wait in the queue. */
+    static Optional<String> refusal(States<?, ?, ?> states) {
+        boolean losesReplies = overrides(states, "due") && !overrides(states, "postpone");
+        return Optional.of(("%s has deadlines that a pause would not extend, so they would expire before the waiting"
+                                + " events are handled. Implement States.postpone")
+                        .formatted(states.getClass().getName()))
+                .filter(it -> losesReplies);
+    }
+
+    private static boolean overrides(States<?, ?, ?> states, String method) {
+        return Stream.of(states.getClass().getMethods())
+                .noneMatch(it -> it.getName().equals(method) && it.getDeclaringClass() == States.class);
+    }
+
+    void measure(MeterRegistry meters) {
+        Gauge.builder("warren.handler.paused", this, it -> it.isPaused ? 1 : 0)
+                .description("1 while a handler is paused in this instance")
+                .tag("handler", service)
+                .register(meters);
     }
 
     private synchronized void apply(Set<String> paused) {

@@ -219,7 +219,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
             deliveries.addForAllTypes(deciderRoute(new Recipient(participant, null), participant.queue()));
         }
         pause = decider.filter(it -> this.handlers.isEmpty())
-                .map(it -> new DeciderPause(participant.name(), resources.database(), it.deadlines));
+                .map(it -> new DeciderPause(
+                        participant.name(),
+                        resources.database(),
+                        service.orElseThrow().states(),
+                        it.deadlines));
         listener = new Listener(
                 consuming,
                 participant.queue(),
@@ -267,6 +271,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 .description("1 while the database accepts the service's transactions, 0 while it is unavailable")
                 .register(meters);
         relay.measure(meters);
+        pause.ifPresent(it -> it.measure(meters));
         resources.bindings().measure(meters);
         sweep.measure(meters, resources.machine().clock());
         Gauge.builder(
@@ -294,6 +299,12 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
     @ApiStatus.Internal
     public Optional<ServicePauses> deciderPauses() {
         return pause.map(it -> it.pauses);
+    }
+
+    /** Returns why the decider must not be paused. */
+    @ApiStatus.Internal
+    public Optional<String> pauseRefusal() {
+        return pause.flatMap(it -> it.refusal);
     }
 
     /** Returns whether an operator has paused the decider. */

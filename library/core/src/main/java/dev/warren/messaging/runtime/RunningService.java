@@ -277,6 +277,7 @@ public final class RunningService {
         handlers.ifPresent(it -> it.describe(details));
         if (runtime.isPaused()) {
             details.put("handlers", Map.of(participant.name(), "paused"));
+            details.replace("consuming", "yes", "paused: by an operator");
         }
         return details;
     }

@@ -67,7 +67,7 @@ final class Harm {
             harm.add(new LocalException(
                     "NOBODY_LISTENS",
                     ("%s has no consumer, so the events would stay in the queue until an instance"
-                                    + " starts. Start %s first.")
+                                    + " starts. Start %s first, or resume it if it is paused.")
                             .formatted(queue, it.target().participant().name())));
         }
         var forgotten = it.now().minus(INBOX_REMEMBERS);
