@@ -20,6 +20,9 @@ record CellFormats(XlsxParts workbook, SheetParts sheet) {
 
     private static final Pattern SHOWS_TIME = Pattern.compile("(?i)h+\\W{0,3}m|h\\W*$|F400");
 
+    private static final Pattern AGGREGATE =
+            Pattern.compile("(?i)\\b(SUBTOTAL|AGGREGATE|SUMPRODUCT|MEDIAN|(SUM|AVERAGE|MIN|MAX|COUNT)(A|IFS?)?)\\(");
+
     Cell shown(org.dhatim.fastexcel.reader.Cell source) {
         boolean isFormula = source.getFormula() != null;
         String raw = source.getRawValue();
@@ -62,7 +65,7 @@ record CellFormats(XlsxParts workbook, SheetParts sheet) {
                 .map(it -> Cell.text(it).text())
                 .map(it -> it.isEmpty() && number.signum() != 0
                         ? hidden(number.toPlainString(), format)
-                        : new Cell(Type.NUMBER, it, number.toPlainString(), isSum(source)))
+                        : new Cell(Type.NUMBER, it, number.toPlainString(), isSum(source), isAggregate(source)))
                 .orElseGet(() -> unsupported(format));
     }
 
@@ -71,8 +74,14 @@ record CellFormats(XlsxParts workbook, SheetParts sheet) {
         return source.getFormula() != null
                 && source.getFormula()
                         .matches(
-                                "(?is).*\\b((SUBTOTAL|AGGREGATE)\\(|(SUM|AVERAGE|MEDIAN|MIN|MAX|COUNTA?)\\(%1$s:%1$s\\)).*"
+                                "(?is).*\\b((SUBTOTAL|AGGREGATE)\\(|(SUM|AVERAGE|MEDIAN|MIN|MAX|COUNTA?)\\(%1$s:%1$s\\)"
+                                        .concat("|(SUMPRODUCT|(SUM|AVERAGE)IFS?)\\(.*(?<![!$\\w])%1$s:%1$s).*")
                                         .formatted(column));
+    }
+
+    private static boolean isAggregate(org.dhatim.fastexcel.reader.Cell source) {
+        return source.getFormula() != null
+                && AGGREGATE.matcher(source.getFormula()).find();
     }
 
     /** Like every error, it matters only in a column that is read. */

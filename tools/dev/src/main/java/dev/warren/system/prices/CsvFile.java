@@ -58,13 +58,7 @@ final class CsvFile {
                     .toList();
             var rows = new ArrayList<Row>();
             for (CSVRecord record : records) {
-                var row = new Row(above + record.getRecordNumber(), new HashMap<>());
-                for (int i = 0; i < record.size(); i++) {
-                    Cell cell = Cell.text(record.get(i));
-                    if (!cell.text().isEmpty()) {
-                        row.cells().put(i, cell);
-                    }
-                }
+                Row row = row(above + record.getRecordNumber(), record);
                 if (record.size() > headings.size()) {
                     requireAligned(row, headings, separator);
                 }
@@ -75,8 +69,33 @@ final class CsvFile {
             String title = lines.subList(0, above).stream()
                     .filter(it -> !it.matches("[\\s,;|\"]*|sep=."))
                     .collect(Collectors.joining("\n"));
-            return new Table(headings, rows, title, false);
+            return new Table(headings, rows, title, titleRows(lines.subList(0, above), format), false);
         }
+    }
+
+    /** A title is free text, so its quotes need not match. */
+    private static List<Row> titleRows(List<String> lines, CSVFormat format) throws IOException {
+        var lenient = format.builder().setLenientEof(true).setTrailingData(true).get();
+        var rows = new ArrayList<Row>();
+        for (int i = 0; i < lines.size(); i++) {
+            try (var records = CSVParser.parse(lines.get(i), lenient)) {
+                for (CSVRecord record : records) {
+                    rows.add(row(i + 1L, record));
+                }
+            }
+        }
+        return rows;
+    }
+
+    private static Row row(long number, CSVRecord record) {
+        var row = new Row(number, new HashMap<>());
+        for (int i = 0; i < record.size(); i++) {
+            Cell cell = Cell.text(record.get(i));
+            if (!cell.text().isEmpty()) {
+                row.cells().put(i, cell);
+            }
+        }
+        return row;
     }
 
     /** Surplus cells are harmless if they are empty, unless the comma in an amount has moved them there. */

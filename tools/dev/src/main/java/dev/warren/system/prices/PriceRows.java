@@ -38,7 +38,8 @@ final class PriceRows {
         this.file = file;
         columns = new Columns(table, file.ignoredColumns());
         currencies = new Currencies(columns.currencyOfHeading(), chosen);
-        passedOver.addAll(table.otherSheets());
+        table.otherSheets().forEach(this::keep);
+        table.above().forEach(row -> row.cells().values().forEach(it -> keep(it.text())));
     }
 
     Contents read() throws IOException {
@@ -87,12 +88,19 @@ final class PriceRows {
                 case ADDS_UP ->
                     note("Reading line %s as an article, although its price is the sum of those above it."
                             .formatted(row.number()));
+                case LABELED ->
+                    note("Reading line %s as an article, although it has the label of a total: \"%.200s\"."
+                            .formatted(row.number(), text(row)));
                 case ARTICLE -> {}
             }
             if (kinds.get(i).isArticle()) {
                 articles.add(row);
             }
         }
+        var context = new RowContext(columns, currencies);
+        context.articleAboveHeader(table.above()).ifPresent(errors::add);
+        errors.addAll(context.datedHeadings(rows, kinds));
+        errors.addAll(context.blankCurrencies(articles));
         var mentions = new Mentions(table, articles, columns, currencies);
         for (Row row : articles) {
             mentions.conflict(row).ifPresent(it -> errors.add("line %s: %s".formatted(row.number(), it)));
@@ -106,7 +114,7 @@ final class PriceRows {
             return "sku must be given in every row of an article, but is missing in \"%.200s\". Enter it, or delete the row."
                     .formatted(text(row));
         }
-        if (!Totals.canBeLabel(sku.text()) && Totals.hasLabel(columns.considered(row))) {
+        if (!Totals.canBeLabel(sku.text()) && Totals.mentionsTotal(columns.considered(row))) {
             return ("\"%.200s\" has both a SKU and the label of a total. If it is a total, delete the row, or unmerge and"
                             + " clear its SKU. Otherwise, pass the heading of the label to --ignore-column.")
                     .formatted(text(row));
@@ -121,9 +129,13 @@ final class PriceRows {
 
     private void passOver(Row row, String reason) {
         passedOver.add(text(row));
-        row.cells().values().forEach(it -> passedOver.add(it.text()));
-        passedOver.add(Skus.unescape(columns.cell(row, Field.SKU).text()));
+        row.cells().values().forEach(it -> keep(it.text()));
         note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text(row)));
+    }
+
+    private void keep(String possibleSku) {
+        passedOver.add(possibleSku);
+        passedOver.add(Skus.unescape(possibleSku));
     }
 
     private static String text(Row row) {

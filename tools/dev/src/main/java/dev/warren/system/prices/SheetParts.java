@@ -4,9 +4,11 @@ import static dev.warren.system.prices.XmlParts.attribute;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.xml.stream.XMLStreamReader;
 import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
@@ -18,12 +20,14 @@ final class SheetParts {
     private final List<CellRangeAddress> merges = new ArrayList<>();
     private final Map<String, FormatCode> textFormats = new HashMap<>();
     private final List<ConditionalFormat> conditionalFormats = new ArrayList<>();
+    private final Map<Integer, Map<String, TreeMap<Integer, Integer>>> rulesByColumn = new HashMap<>();
     private String rangesOfRules = "";
     private boolean hidesZeros;
     private boolean hasIsoDates;
 
     SheetParts(XmlParts xml, String part, Styles styles) throws IOException {
         xml.visit(part, element -> read(element, styles));
+        conditionalFormats.sort(Comparator.comparingInt(it -> it.range.getFirstRow()));
     }
 
     private void read(XMLStreamReader element, Styles styles) {
@@ -57,7 +61,31 @@ final class SheetParts {
 
     /** The rules are formulas without a saved result, so it is unknown which format such a cell shows. */
     boolean hasOtherConditionalFormat(CellAddress cell, FormatCode own) {
-        return conditionalFormats.stream().anyMatch(it -> it.range.isInRange(cell) && !it.code.equals(own.code()));
+        for (var rule :
+                rulesByColumn.computeIfAbsent(cell.getColumn(), this::rulesIn).entrySet()) {
+            var rows = rule.getValue().floorEntry(cell.getRow());
+            if (rows != null
+                    && rows.getValue() >= cell.getRow()
+                    && !rule.getKey().equals(own.code())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the first and last rows of the ranges of each format, without ranges that lie within another. */
+    private Map<String, TreeMap<Integer, Integer>> rulesIn(int column) {
+        var rules = new HashMap<String, TreeMap<Integer, Integer>>();
+        for (ConditionalFormat format : conditionalFormats) {
+            if (format.range.containsColumn(column)) {
+                var ranges = rules.computeIfAbsent(format.code, it -> new TreeMap<>());
+                var last = ranges.lastEntry();
+                if (last == null || last.getValue() < format.range.getLastRow()) {
+                    ranges.put(format.range.getFirstRow(), format.range.getLastRow());
+                }
+            }
+        }
+        return rules;
     }
 
     boolean hidesZeros() {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param rows the rows below the header that are not empty
  * @param title the text above the header, or empty
+ * @param above the rows above the header
  * @param sheet the name of the worksheet, or empty
  * @param otherSheets the texts in the visible sheets that are not read
  */
@@ -17,14 +18,15 @@ record Table(
         List<String> headings,
         List<Row> rows,
         String title,
+        List<Row> above,
         boolean isWorksheet,
         String sheet,
         Set<String> otherSheets) {
     /** The header must be within this many lines from the top. */
     static final int HEADER_LINES = 20;
 
-    Table(List<String> headings, List<Row> rows, String title, boolean isWorksheet) {
-        this(headings, rows, title, isWorksheet, "", Set.of());
+    Table(List<String> headings, List<Row> rows, String title, List<Row> above, boolean isWorksheet) {
+        this(headings, rows, title, above, isWorksheet, "", Set.of());
     }
 
     /** @param cells the cells that are not empty, by the index of their column */
@@ -49,11 +51,12 @@ record Table(
      * @param text as the spreadsheet shows it, except for a date
      * @param stored of a number: its digits before any format is applied
      * @param isSum whether it is a formula that adds up or averages cells of its own column
+     * @param isAggregate whether it is such a formula over any cells
      */
-    record Cell(Type type, String text, String stored, boolean isSum) {
+    record Cell(Type type, String text, String stored, boolean isSum, boolean isAggregate) {
 
         Cell(Type type, String text) {
-            this(type, text, text, false);
+            this(type, text, text, false, false);
         }
 
         private static final Pattern PADDING =

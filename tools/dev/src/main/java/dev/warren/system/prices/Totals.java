@@ -43,6 +43,8 @@ final class Totals {
         NAMED_LIKE_TOTAL,
         /** Only its amount suggests a total, which is a common coincidence. */
         ADDS_UP,
+        /** Only another column suggests a total, and Total is also a brand. */
+        LABELED,
         TOTAL,
         /** A label without a matching sum, which is a total only if no article follows. */
         FOOTER,
@@ -51,7 +53,7 @@ final class Totals {
         DOUBTFUL;
 
         boolean isArticle() {
-            return this == ARTICLE || this == NAMED_LIKE_TOTAL || this == ADDS_UP;
+            return this == ARTICLE || this == NAMED_LIKE_TOTAL || this == ADDS_UP || this == LABELED;
         }
     }
 
@@ -62,6 +64,7 @@ final class Totals {
     private final Map<Long, Integer> summedRows = new HashMap<>();
     private final Set<Cell> labelsOfArticles = new HashSet<>();
     private String lastCurrency = "";
+    private boolean hasSubtotals;
 
     private Totals(Columns columns, Currencies currencies) {
         this.columns = columns;
@@ -78,6 +81,10 @@ final class Totals {
 
     static boolean hasLabel(List<Cell> cells) {
         return cells.stream().anyMatch(it -> LABEL.matcher(it.plain()).matches());
+    }
+
+    static boolean mentionsTotal(List<Cell> cells) {
+        return cells.stream().anyMatch(it -> canBeLabel(it.text()));
     }
 
     /** Returns the kind of each row, which is never {@link Kind#FOOTER}. */
@@ -114,11 +121,18 @@ final class Totals {
         var open = new ArrayList<Integer>();
         boolean followsTotal = false;
         boolean isNamed = false;
+        Cell lastLabel = Cell.EMPTY;
         for (int i = 0; i < kinds.length; i++) {
             Row row = rows.get(i);
             if (kinds[i] == Kind.TOTAL) {
                 int summed = summedRows.getOrDefault(row.number(), 0);
-                if (!isNamed && (summed == 0 || summed > open.size())) {
+                // A subtotal of stock or of free articles shows no sum, but repeats the label of the one before it.
+                Cell label = columns.cell(row, Field.SKU);
+                double amount = Amounts.estimate(columns.cell(row, Field.AMOUNT), 2);
+                boolean isRepeated =
+                        canBeLabel(label.text()) && label.equals(lastLabel) && (Double.isNaN(amount) || amount == 0);
+                lastLabel = label;
+                if (!isNamed && !isRepeated && (summed == 0 || summed > open.size())) {
                     open.forEach(it -> kinds[it] = Kind.AFTER_TOTAL);
                 }
                 open.clear();
@@ -138,7 +152,12 @@ final class Totals {
 
     private Kind next(Row row) {
         Cell cell = columns.cell(row, Field.AMOUNT);
-        Optional<CurrencyUnit> unit = currencies.find(columns.cell(row, Field.CURRENCY), cell);
+        String sku = columns.cell(row, Field.SKU).plain();
+        Optional<CurrencyUnit> unit = currencies
+                .find(columns.cell(row, Field.CURRENCY), cell)
+                .or(() -> CurrencySigns.within(canBeLabel(sku) ? sku : "").stream()
+                        .flatMap(it -> CurrencySigns.identify(it).stream())
+                        .findFirst());
         String currency = unit.map(CurrencyUnit::getCode).orElse("");
         double amount =
                 Amounts.estimate(cell, unit.map(CurrencyUnit::getDecimalPlaces).orElse(2));
@@ -151,6 +170,7 @@ final class Totals {
         } else {
             summedRows.put(row.number(), sums.rowsThatAddUpTo(currency, amount));
             sums.startSection();
+            hasSubtotals |= kind == Kind.TOTAL;
         }
         return kind;
     }
@@ -167,7 +187,7 @@ final class Totals {
         boolean isExported = columns.areThoseOfExport() && hasCurrency && !isFormula;
         if (isMissing(sku) && !(isExported && sku.text().matches("[^-]+"))) {
             // With other dates, another currency or a name, the row can be an article whose SKU was left out.
-            boolean isSum = summed > 1
+            boolean isSum = summed > (hasSubtotals && !hasCurrency && has(row, IN_LABEL) ? 0 : 1)
                     && (has(row, IN_LABEL) || (!hasName(row) && (currency.isEmpty() || currency.equals(lastCurrency))));
             boolean isLabeled = has(row, LABEL) && (currency.isEmpty() || lastAmounts.containsKey(currency));
             return !isDated && (isFormula || isSum || isLabeled) ? Kind.TOTAL : Kind.DOUBTFUL;
@@ -176,14 +196,17 @@ final class Totals {
             return Kind.ARTICLE;
         }
         if (!canBeLabel(sku.text())) {
-            if (isFormula) {
-                return !isDated && has(row, LABEL) ? Kind.TOTAL : Kind.DOUBTFUL;
-            }
             // A row of totals often counts the articles in their column.
-            if (has(row, LABEL) && sku.text().matches("\\d+( \\p{L}+)?")) {
+            boolean isCount = has(row, LABEL) && sku.text().matches("\\d+( \\p{L}+)?");
+            if (isFormula || isCount) {
+                return isFormula && isCount && !isDated ? Kind.TOTAL : Kind.DOUBTFUL;
+            }
+            boolean isLabeled = hasLabel(columns.considered(row));
+            boolean isComputed = summed > 1 || columns.cell(row, Field.AMOUNT).isAggregate();
+            if ((isComputed && (isLabeled || has(row, IN_LABEL))) || (summed == 1 && has(row, LABEL))) {
                 return Kind.DOUBTFUL;
             }
-            return summed > 1 ? Kind.ADDS_UP : Kind.ARTICLE;
+            return summed > 1 ? Kind.ADDS_UP : isLabeled ? Kind.LABELED : Kind.ARTICLE;
         }
         boolean isLabel = LABEL.matcher(sku.plain()).matches();
         boolean isAverage = IN_AVERAGE.matcher(sku.plain()).find();

@@ -75,7 +75,8 @@ final class XlsxFile {
         }
         return tables.entrySet().stream().findFirst().map(it -> {
             Table table = it.getValue();
-            return new Table(table.headings(), table.rows(), table.title(), true, it.getKey(), otherSheets);
+            return new Table(
+                    table.headings(), table.rows(), table.title(), table.above(), true, it.getKey(), otherSheets);
         });
     }
 
@@ -166,7 +167,12 @@ final class XlsxFile {
                         .flatMap(it -> it.cells().values().stream())
                         .map(Cell::plain)
                         .collect(Collectors.joining("\n"));
-                return Optional.of(new Table(headings, List.copyOf(below.values()), title, true));
+                return Optional.of(new Table(
+                        headings,
+                        List.copyOf(below.values()),
+                        title,
+                        List.copyOf(rows.headMap(candidate.getKey()).values()),
+                        true));
             }
         }
         return Optional.empty();

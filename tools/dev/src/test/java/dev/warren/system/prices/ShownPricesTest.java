@@ -75,7 +75,7 @@ class ShownPricesTest {
         for (int i = 0; i < cells.size(); i++) {
             Row row = table.rows().get(i);
             var notes = new ArrayList<String>();
-            Optional<BigDecimal> price = price(new Table(table.headings(), List.of(row), "", true), notes);
+            Optional<BigDecimal> price = price(new Table(table.headings(), List.of(row), "", List.of(), true), notes);
             Outcome outcome = judge(cells.get(i), row.cell(2), price, notes.toString());
             counts.merge(outcome, 1, Integer::sum);
             if (outcome == Outcome.WRONG) {

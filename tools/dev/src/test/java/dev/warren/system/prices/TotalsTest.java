@@ -52,7 +52,7 @@ class TotalsTest extends PriceFileFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {";Total Care;7", ";TOTAL-5W30;13,50", "Total;OIL;13,50", ";'SUM;13,50"})
+    @ValueSource(strings = {";Total Care;7", ";TOTAL-5W30;13,50", "Total;OIL;12,50", ";'SUM;13,50"})
     void an_article_can_resemble_a_total(String row) throws IOException {
         assertThat(read(CSV + row)).hasSize(3);
     }
@@ -67,6 +67,7 @@ class TotalsTest extends PriceFileFixture {
     void a_row_that_can_be_either_is_refused() {
         assertThatThrownBy(() -> read(sheet().row("Yhteensä", formula("SUM(B2:B3)", 13.5, "0.00"))))
                 .hasMessageContaining("line 4: \"Yhteensä\" may be a total or an article");
+        assertThatThrownBy(() -> read(CSV + "Total;OIL;13,50")).hasMessageContaining("both a SKU and the label");
         assertThatThrownBy(() -> read(CSV + ";SUM;7;EUR")).hasMessageContaining("put an apostrophe before the SKU");
         assertThatThrownBy(() -> read("SKU;Price (€)\nTotal Care S;7\nTotal Care L;7"))
                 .hasMessageContaining("line 3");
