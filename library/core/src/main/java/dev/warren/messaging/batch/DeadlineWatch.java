@@ -32,6 +32,9 @@ final class DeadlineWatch<S, I> {
     /** After extending the deadlines has timed out, it is not tried again for this long, counted from its start. */
     private static final Duration EXTENSION_PAUSE = Duration.ofSeconds(40);
 
+    /** Gives the replies that have waited a head start, and makes even the shortest pause count as an outage. */
+    private static final Duration HELD_AFTER_PAUSE = SHORTEST_OUTAGE.plusSeconds(1);
+
     private static final int MOST_OVERDUE_COUNTED = 1000;
 
     /** Until the next poll, and a second more. */
@@ -51,6 +54,7 @@ final class DeadlineWatch<S, I> {
     private boolean publishing;
     private boolean outageCounted;
     private @Nullable Instant failedAt;
+    private @Nullable Instant lastPausedAt;
     private volatile boolean deadlinesExpected = true;
     private volatile int overdue;
     private volatile boolean isPaused;
@@ -156,7 +160,7 @@ final class DeadlineWatch<S, I> {
      */
     void run(Instant now) throws SQLException {
         boolean wasPublishing = publishing;
-        publishing = outgoing.isPublishing() && !isPaused;
+        publishing = !isHeldByPause(now) && outgoing.isPublishing();
         outageCounted &= publishing;
         if (publishing && !wasPublishing) {
             polls.hurry();
@@ -184,6 +188,13 @@ final class DeadlineWatch<S, I> {
                     "The periodic check of deadlines failed and will be retried: " + Failures.reason(e),
                     e instanceof SQLException ? null : e);
         }
+    }
+
+    private boolean isHeldByPause(Instant now) {
+        if (isPaused) {
+            lastPausedAt = now;
+        }
+        return lastPausedAt != null && Duration.between(lastPausedAt, now).abs().compareTo(HELD_AFTER_PAUSE) < 0;
     }
 
     private boolean poll(Connection transaction, Instant now, boolean isExtending) throws SQLException {

@@ -37,15 +37,18 @@ final class DeciderPause {
 
     /** Deadlines that are not extended would expire on resuming, before the replies that wait in the queue. */
     static Optional<String> refusal(States<?, ?, ?> states) {
-        boolean losesReplies = overrides(states, "due") && !overrides(states, "postpone");
+        // A subclass that a framework has generated overrides every method.
+        Class<?> type =
+                states.getClass().getName().contains("$$") ? states.getClass().getSuperclass() : states.getClass();
+        boolean losesReplies = overrides(type, "due") && !overrides(type, "postpone");
         return Optional.of(("%s has deadlines that a pause would not extend, so they would expire before the waiting"
                                 + " events are handled. Implement States.postpone")
-                        .formatted(states.getClass().getName()))
+                        .formatted(type.getName()))
                 .filter(it -> losesReplies);
     }
 
-    private static boolean overrides(States<?, ?, ?> states, String method) {
-        return Stream.of(states.getClass().getMethods())
+    private static boolean overrides(Class<?> type, String method) {
+        return Stream.of(type.getMethods())
                 .noneMatch(it -> it.getName().equals(method) && it.getDeclaringClass() == States.class);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.States;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,6 +40,18 @@ class DeciderPauseTest {
     void a_decider_whose_deadlines_would_expire_during_a_pause_cannot_be_paused() {
         assertThat(DeciderPause.refusal(new WithDeadlines()))
                 .hasValueSatisfying(it -> assertThat(it).contains("WithDeadlines", "Implement States.postpone"));
+    }
+
+    @Test
+    void a_generated_subclass_does_not_hide_the_missing_method() {
+        class Repository$$Proxy extends WithDeadlines {
+            @Override
+            public void postpone(Connection transaction, Duration by) throws SQLException {
+                super.postpone(transaction, by);
+            }
+        }
+
+        assertThat(DeciderPause.refusal(new Repository$$Proxy())).isPresent();
     }
 
     @Test

@@ -176,6 +176,22 @@ class IdlePollingTest implements States<String, String, String> {
     }
 
     @Test
+    void even_a_short_pause_extends_the_deadlines_and_holds_them_while_the_consumer_returns() throws SQLException {
+        deadlines.decided();
+        pass(1);
+        deadlines.pause(true);
+        pass(1);
+        deadlines.pause(false);
+
+        pass(5);
+        assertThat(deadlines.deadlinesRun()).isFalse();
+
+        pass(2);
+        assertThat(deadlines.deadlinesRun()).isTrue();
+        assertThat(extension).isBetween(Duration.ofSeconds(7), Duration.ofSeconds(8));
+    }
+
+    @Test
     void a_message_that_another_instance_left_behind_ends_the_rest() throws SQLException {
         waiting = 1;
         pass(4);
