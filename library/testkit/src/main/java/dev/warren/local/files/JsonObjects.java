@@ -13,6 +13,7 @@ final class JsonObjects {
     private final ObjIntConsumer<String> consumer;
     private final StringBuilder object = new StringBuilder();
     private int depth;
+    private int openArrays;
     private int firstLine;
     private int lastLine;
 
@@ -27,6 +28,12 @@ final class JsonObjects {
         file.eachIndented(objects::read);
         if (objects.depth > 0) {
             throw objects.unfinished();
+        }
+        if (objects.openArrays > 0) {
+            throw file.unreadable(
+                    objects.lastLine,
+                    "ends an array without its ']'. The file is truncated, or the bracket is missing.",
+                    null);
         }
     }
 
@@ -45,6 +52,7 @@ final class JsonObjects {
                     continue;
                 }
                 if (next == '[' || next == ']' || next == ',') {
+                    openArrays += next == '[' ? 1 : next == ']' ? -1 : 0;
                     separated = true;
                     continue;
                 }
