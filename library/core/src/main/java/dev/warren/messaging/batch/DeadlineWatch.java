@@ -143,6 +143,10 @@ final class DeadlineWatch<S, I> {
      * @param plain without the application's transaction manager, which may wait until the service has started
      */
     void countDowntime(Database plain, Instant now) {
+        if (isPaused) {
+            // A short gap would be dropped here, although it belongs to the pause.
+            return;
+        }
         try {
             plain.run(states, transaction -> extend(transaction, now));
         } catch (SQLException | RuntimeException e) {

@@ -192,6 +192,18 @@ class IdlePollingTest implements States<String, String, String> {
     }
 
     @Test
+    void restarts_during_a_pause_do_not_shorten_the_extension() throws SQLException {
+        Instant before = published;
+        deadlines.pause(true);
+        for (int restart = 0; restart < 3; restart++) {
+            now = published.plusSeconds(4);
+            deadlines.countDowntime(database, now);
+        }
+
+        assertThat(published).isEqualTo(before);
+    }
+
+    @Test
     void a_message_that_another_instance_left_behind_ends_the_rest() throws SQLException {
         waiting = 1;
         pass(4);
