@@ -41,7 +41,8 @@ class OrdersHttpIT {
                 {"sku":"TEA-DARJEELING-250G","quantity":3,"unitPrice":{"amount":"12.50","currency":"EUR"},"taxRate":"0"},\
                 {"sku":"TEAPOT","quantity":1,"unitPrice":{"amount":"26.90","currency":"EUR"},"taxRate":"0"}],\
                 "total":{"amount":"64.40","currency":"EUR"},"paymentMethod":"pm_card_visa","deliveryCountry":"ZZ",\
-                "status":"PLACED","reason":null,"settled":false,"waitingFor":"credit","deadline":"%s",\
+                "status":"PLACED","reason":null,"cancelledByStaff":false,\
+                "settled":false,"waitingFor":"credit","deadline":"%s",\
                 "placedAt":"%s","updatedAt":"%4$s","fulfilledAt":null}""".formatted(accepted.id(), Bodies.USER, deadline, placedAt));
 
         assertThat(service.hearOf(accepted.id()).getProperties().getType()).isEqualTo("order.placed.v2");
