@@ -257,7 +257,7 @@ class StripeShopIT {
     void a_dispute_is_shown_with_its_last_day_and_not_refunded_as_well() throws IOException {
         String order = place(user, "pm_card_createDispute");
         String payment = payment(order, "/status", "DISPUTED");
-        ends(order, "Confirmed", CONFIRMED);
+        ends(order, "Disputed", CONFIRMED);
         visit.sees("order-payment", "Respond by");
         door.post(payment + "/refunds", Map.of()).expect(409);
 
