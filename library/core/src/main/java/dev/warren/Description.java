@@ -140,6 +140,13 @@ final class Description {
         return givenContract != null ? givenContract.publishing(versions) : contract();
     }
 
+    /** Returns the consumed types that the journal does not keep, or empty for a hand-written contract. */
+    Optional<Set<String>> unjournalled() {
+        return givenContract != null
+                ? Optional.empty()
+                : Optional.of(names(consumed.stream().filter(it -> !definition(it).journal())));
+    }
+
     Set<Class<?>> ordered() {
         return published.stream().filter(it -> definition(it).ordered()).collect(Collectors.toSet());
     }

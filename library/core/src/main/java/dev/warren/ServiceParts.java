@@ -62,6 +62,7 @@ final class ServiceParts {
         lifecycle = check == null ? new Lifecycle() : engine.lifecycle();
         this.check = check;
         infrastructure = engine.dependencies();
+        service.unjournalled().ifPresent(engine::setUnjournalled);
         Consumer<List<Message>> relay = it -> engine.service().runtime().relay(it);
         var configuration = engine.configuration();
         var messages = new EventMessages<>(

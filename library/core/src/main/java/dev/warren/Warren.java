@@ -12,6 +12,7 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.outbox.Publisher;
+import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
@@ -367,6 +368,11 @@ public final class Warren implements AutoCloseable {
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
     public DeadLetters deadLetters() {
         return engine.service().deadLetters();
+    }
+
+    /** Returns access to the events that are missing after a restore, a fail-over or a move to another broker. */
+    public Recovery recovery() {
+        return engine.service().recovery();
     }
 
     /**

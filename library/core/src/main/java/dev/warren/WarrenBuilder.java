@@ -277,9 +277,9 @@ public final class WarrenBuilder {
 
     /**
      * Checks this build against its {@link #database} and {@link #broker}, for use before a deployment: privileges,
-     * migrations, the pool, broker permissions, stored sagas and events, and, with {@code messaging.management-uri},
-     * policies and limits. It changes nothing and takes no message from a queue. It blocks, for each part of the check
-     * at most for the {@link #startupTimeout}.
+     * migrations, the pool, broker permissions, stored sagas and events, whether the database and the broker have the
+     * same history, and, with {@code messaging.management-uri}, policies and limits. It changes nothing and takes no
+     * event from a queue. It blocks, for each part of the check at most for the {@link #startupTimeout}.
      *
      * @return each problem with its remedy, after a stable code such as {@code BROKER_PERMISSION:}. A part that was not
      *     checked is listed as {@code NOT_CHECKED:}, or as {@code SAMPLED:} if only some of its events were decoded.

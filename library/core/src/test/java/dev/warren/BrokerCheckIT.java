@@ -273,7 +273,7 @@ class BrokerCheckIT {
         assertThat(service().check())
                 .filteredOn(it -> it.startsWith("BROKER_LIMIT"))
                 .satisfiesExactly(
-                        it -> assertThat(it).contains("max-queues = 7", "at least 8"),
+                        it -> assertThat(it).contains("max-queues = 7", "at least 9"),
                         it -> assertThat(it).contains("max-connections = 1"),
                         it -> assertThat(it).contains("max-channels = 4"));
     }

@@ -184,15 +184,17 @@ class SharedBrokerIT {
         workshop.publish(new Job("a"), new Note("b"));
 
         assertThat(workshop.awaitDeadLetters(1).getFirst().attempts()).isEqualTo(2);
-        await().until(() -> workshop.done().size() == 1 && warnings(broker.user).size() >= 4);
+        await().until(() -> workshop.done().size() == 1
+                && warnings(broker.user).size() >= 5
+                && warren.health().containsKey("recovery"));
         assertThat(warren.isReady()).isTrue();
-        assertThat(Stream.of("registry", "requests", "journal").map(warren.health()::get))
+        assertThat(Stream.of("registry", "requests", "journal", "recovery").map(warren.health()::get))
                 .allSatisfy(it -> assertThat(it).asString().contains("ACCESS_REFUSED"));
         assertThatThrownBy(warren.ask(ECHO, new Job("a"), Duration.ofSeconds(5))::get)
                 .hasMessageContaining("replies.workshop");
         assertThat(warnings(broker.user))
-                .as("registry, replies, requests and journal")
-                .hasSize(4);
+                .as("registry, replies, requests, journal and marker")
+                .hasSize(5);
 
         broker.grant(".*", ".*", ".*");
 
@@ -249,7 +251,11 @@ class SharedBrokerIT {
         broker.importDefinitions(service.definitions(workshop.vhost.name()));
         var warren = workshop.start(service);
         await().until(() -> warren.requests().isOpen()
-                && broker.names("queues").stream().anyMatch(it -> it.startsWith("registry.")));
+                && broker.names("queues").stream()
+                                .filter(it -> it.startsWith("registry."))
+                                .count()
+                        == 2
+                && broker.names("exchanges").stream().anyMatch(it -> it.contains(".marker.")));
         var declared = new ArrayList<>(broker.names("exchanges"));
         declared.removeIf(it -> it.isEmpty() || it.startsWith("amq."));
         declared.addAll(broker.names("queues"));

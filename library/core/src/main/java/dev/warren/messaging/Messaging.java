@@ -14,6 +14,7 @@ import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
+import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
@@ -302,6 +303,11 @@ public final class Messaging implements AutoCloseable {
     /** Returns access to the service's dead letters, or empty before {@code serve} is called. */
     public Optional<DeadLetters> deadLetters() {
         return engine.started().map(RunningService::deadLetters);
+    }
+
+    /** Returns access to the service's missing events, or empty before {@code serve} is called. */
+    public Optional<Recovery> recovery() {
+        return engine.started().map(RunningService::recovery);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.transaction.exceptions.TransactionSystemException;
 import jakarta.inject.Singleton;
@@ -100,6 +101,11 @@ public final class WarrenTemplate {
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
     public DeadLetters deadLetters() {
         return warren().deadLetters();
+    }
+
+    /** Returns access to the events that are missing after a restore, a fail-over or a move to another broker. */
+    public Recovery recovery() {
+        return warren().recovery();
     }
 
     /**

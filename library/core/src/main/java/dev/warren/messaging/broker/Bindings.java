@@ -136,8 +136,8 @@ public final class Bindings implements Upkeep {
                             queuesSeenAt,
                             clock.instant().truncatedTo(ChronoUnit.SECONDS));
             log.error(
-                    "Queue {}. The messages it held and those published while it was missing were not handled;"
-                            + " replay them from the journal",
+                    "Queue {}. The messages it held and those published while it was missing were not handled."
+                            + " Unless the service reports that it recovers them, replay them from the journal",
                     gap);
         }
         queuesSeenAt = checked;

@@ -1,8 +1,12 @@
 package dev.warren.messaging.check;
 
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.MarkerCheck;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Runs all checks, one after the other. */
@@ -24,18 +28,18 @@ public final class DeploymentCheck {
     public static List<String> run(Deployment deployment, Sql.Work<List<String>> sagas, Duration timeout)
             throws InterruptedException {
         var check = new DeploymentCheck(deployment, timeout);
-        check.database(sagas);
-        check.broker();
+        check.broker(check.database(sagas));
         check.managementApi();
         return check.findings.lines();
     }
 
-    private void database(Sql.Work<List<String>> sagas) throws InterruptedException {
+    /** Returns whether there is a connection. */
+    private boolean database(Sql.Work<List<String>> sagas) throws InterruptedException {
         var database = new DatabaseCheck(deployment);
         if (!findings.run("the connection to the database", timeout, database::connection)) {
             findings.notChecked(
                     "the database, its pool and the stored sagas and events", "there is no connection to PostgreSQL");
-            return;
+            return false;
         }
         findings.run("the database's settings", timeout, database::settings);
         findings.run("the pool", timeout, database::pool);
@@ -47,14 +51,33 @@ public final class DeploymentCheck {
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }
+        return true;
     }
 
-    private void broker() throws InterruptedException {
+    private void broker(boolean hasDatabase) throws InterruptedException {
         findings.run("the broker", timeout, it -> BrokerCheck.run(deployment, /* onlyOwnQueues= */ false, it));
         if (findings.has(BrokerCheck.UNAVAILABLE)) {
             findings.notChecked("the broker's permissions and queues, and the journal", "there is no connection");
         } else {
             findings.run(JournalSample.SUBJECT, timeout, it -> new JournalSample(deployment, samplingTime(), it).run());
+            if (hasDatabase) {
+                findings.run("whether the database and the broker have the same history", timeout, this::history);
+            }
+        }
+    }
+
+    private void history(Findings found) throws IOException, TimeoutException, SQLException, InterruptedException {
+        var broker = deployment.connect(deployment.service().name() + " checks");
+        try {
+            new MarkerCheck(deployment.service(), deployment.database())
+                    .run(broker)
+                    .ifPresent(cause -> found.add(
+                            cause.name(),
+                            cause.description()
+                                    + ". Check that the database and the broker belong together. If they do, start the"
+                                    + " service, and recover or dismiss its gap"));
+        } finally {
+            new Probes(broker).close();
         }
     }
 

@@ -3,7 +3,9 @@ package dev.warren.messaging.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.ManagementApi;
+import dev.warren.messaging.recovery.MarkerQueue;
 import java.io.IOException;
+import java.util.ArrayList;
 
 /** Finds the limits of the virtual host and of the user that are too low for even one instance. */
 record LimitCheck(Deployment deployment, ManagementApi api) {
@@ -27,7 +29,9 @@ record LimitCheck(Deployment deployment, ManagementApi api) {
                     + api.get(queues + "?page=1&page_size=1&columns=name&disable_stats=true")
                             .path("total_count")
                             .asLong();
-            for (String queue : Topology.of(deployment).queues()) {
+            var own = new ArrayList<>(Topology.of(deployment).queues());
+            own.add(MarkerQueue.name(deployment.service().name()));
+            for (String queue : own) {
                 String path = queues + "/" + ManagementApi.encoded(queue) + "?disable_stats=true";
                 needed += api.find(path).isMissingNode() ? 1 : 0;
             }

@@ -10,6 +10,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -72,6 +73,10 @@ public final class Deliveries {
     /** Adds the decider of a service that has no handlers. */
     public void addForAllTypes(Route route) {
         router.addForAllTypes(route);
+    }
+
+    public List<Route> routes(String type) {
+        return List.copyOf(router.routes(type));
     }
 
     /** Takes a delivery from one of the service's queues. Never blocks. */

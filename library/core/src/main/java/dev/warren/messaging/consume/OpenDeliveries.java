@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -27,6 +28,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class OpenDeliveries implements MetricsCollector {
+
+    private static final Pattern MARKER_QUEUE = Pattern.compile("registry\\..+\\.marker");
 
     private record Consumers(String queue, Set<String> acknowledging, NavigableSet<Long> tags) {}
 
@@ -101,7 +104,8 @@ public final class OpenDeliveries implements MetricsCollector {
 
     @Override
     public void basicConsume(Channel channel, String consumerTag, boolean autoAck) {
-        if (!autoAck) {
+        // Like the heartbeats, the marker is no work of the service.
+        if (!autoAck && !MARKER_QUEUE.matcher(Subscription.queueOf(consumerTag)).matches()) {
             channels.keySet().removeIf(it -> !it.isOpen());
             channels.computeIfAbsent(
                             channel,

@@ -55,6 +55,10 @@ final class Router {
         }
     }
 
+    List<Route> routes(String type) {
+        return routesByType.getOrDefault(type, ofOtherTypes);
+    }
+
     void addForAllTypes(Route route) {
         ofOtherTypes = List.of(route);
     }
@@ -125,7 +129,7 @@ final class Router {
      * from the journal, from a release in which the type had a default handler, and from bindings made by hand.
      */
     private List<Route> routes(String queue, Delivery delivery, String type, boolean isReplay) {
-        var all = routesByType.getOrDefault(type, ofOtherTypes);
+        var all = routes(type);
         String name = recipient(queue, delivery).name();
         if (name != null) {
             return named(name, type).stream().toList();
@@ -147,7 +151,7 @@ final class Router {
     }
 
     private Optional<Route> named(@Nullable String name, String type) {
-        return routesByType.getOrDefault(type, ofOtherTypes).stream()
+        return routes(type).stream()
                 .filter(it -> Objects.equals(name, it.recipient().name()))
                 .findFirst();
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The predicted result of a redrive, based on the current code and data. See {@link DeadLetters#forecast}.
@@ -118,7 +119,9 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
                 || letters.size() < AT_ONCE && letters.getLast().bodySize() <= MessageSize.SMALL;
     }
 
-    static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
+    /** @hidden */
+    @ApiStatus.Internal
+    public static List<String> outcome(Future<List<String>> trial) throws SQLException, InterruptedException {
         try {
             return trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

@@ -11,7 +11,6 @@ import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -79,6 +78,13 @@ final class Cursor implements AutoCloseable {
      */
     @Nullable
     Entry next(Duration within) throws IOException, InterruptedException {
+        Delivery next = nextDelivery(within);
+        return next == null ? null : new Entry(JournalScan.offset(next), next.properties(), next.body());
+    }
+
+    /** Like {@link #next}, with the routing key. */
+    @Nullable
+    Delivery nextDelivery(Duration within) throws IOException, InterruptedException {
         if (taken > 0 && (taken >= prefetch / 2 || arrived.isEmpty())) {
             channel.basicAck(lastTag, true);
             taken = 0;
@@ -90,9 +96,7 @@ final class Cursor implements AutoCloseable {
         }
         taken++;
         lastTag = next.tag();
-        Object offset = Objects.requireNonNull(
-                next.properties().getHeaders().get(OFFSET), "A journal entry has no stream offset header");
-        return new Entry(((Number) offset).longValue(), next.properties(), next.body());
+        return next;
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Privacy;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
@@ -17,6 +18,7 @@ import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.HealthSettings;
 import dev.warren.messaging.health.ProgressMonitor;
+import dev.warren.messaging.recovery.RecoverySettings;
 import dev.warren.messaging.requests.RequestSettings;
 import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retention.RetentionSettings;
@@ -25,6 +27,7 @@ import dev.warren.messaging.topology.TopologySettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,7 @@ public final class Engine {
             HandlerSettings.class,
             HealthSettings.class,
             DeadLetterSettings.class,
+            RecoverySettings.class,
             RequestSettings.class,
             RetentionSettings.class,
             TopologySettings.class);
@@ -52,6 +56,7 @@ public final class Engine {
     final DeadLetterSettings deadLetterSettings;
     final HandlerSettings handlerSettings;
     final RetentionSettings retention;
+    final RecoverySettings recoverySettings;
     final RequestSettings requestSettings;
     final TopologySettings topology;
     final Cleaner cleaner;
@@ -60,6 +65,7 @@ public final class Engine {
     private final ProgressMonitor progress;
     private final Lifecycle lifecycle = new Lifecycle();
     private volatile @Nullable RunningService service;
+    private @Nullable Set<String> unjournalled;
 
     /**
      * Reads the settings. Does not connect to the broker or the database.
@@ -73,6 +79,7 @@ public final class Engine {
         deadLetterSettings = Settings.read(DeadLetterSettings.class, settings);
         handlerSettings = Settings.read(HandlerSettings.class, settings);
         retention = Settings.read(RetentionSettings.class, settings);
+        recoverySettings = Settings.read(RecoverySettings.class, settings);
         requestSettings = Settings.read(RequestSettings.class, settings);
         topology = Settings.read(TopologySettings.class, settings);
         progress = new ProgressMonitor(
@@ -86,6 +93,15 @@ public final class Engine {
                 given.meters());
         given.broker().setAutomaticRecoveryEnabled(false);
         given.broker().setTopologyRecoveryEnabled(false);
+    }
+
+    /** Names the consumed types that the journal does not keep. By default, they are those with personal data. */
+    public void setUnjournalled(Set<String> types) {
+        unjournalled = Set.copyOf(types);
+    }
+
+    boolean isJournalled(String type, Privacy privacy) {
+        return unjournalled == null ? privacy.isImpersonal(type) : !unjournalled.contains(type);
     }
 
     /** Starts a service in the background. With an application, events go to its handlers first. */

@@ -24,6 +24,10 @@ import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
+import dev.warren.messaging.recovery.GapWatch;
+import dev.warren.messaging.recovery.Recovery;
+import dev.warren.messaging.recovery.RecoveryContext;
+import dev.warren.messaging.recovery.Subscriber;
 import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.requests.Answer;
@@ -39,6 +43,7 @@ import dev.warren.messaging.topology.Declaration;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +51,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningService {
 
     /** The parts that need the runtime's path of deliveries. */
-    private record Consumers(RetryQueueWatch retryQueues, Optional<Handlers> handlers) {}
+    private record Consumers(Deliveries deliveries, RetryQueueWatch retryQueues, Optional<Handlers> handlers) {}
 
     private final Engine engine;
     private final Dependencies dependencies;
@@ -70,6 +76,8 @@ public final class RunningService {
     private final Optional<Handlers> handlers;
     private final DeadLetters deadLetters;
     private final Registry registry;
+    private final GapWatch gaps;
+    private final Recovery recovery;
     private final CountDownLatch tables = new CountDownLatch(1);
     private volatile Optional<Requests> requests = Optional.empty();
 
@@ -110,6 +118,7 @@ public final class RunningService {
         runtime = new ServiceRuntime<>(
                 participant, contract, decider, resources, lifecycle, this::isConsumedByPeer, (deliveries, sagas) -> {
                     var made = new Consumers(
+                            deliveries,
                             deliveries.retryQueueWatch(links.consuming()),
                             Optional.ofNullable(application).map(it -> newHandlers(it, machine, deliveries, sagas)));
                     consumers.set(made);
@@ -127,6 +136,36 @@ public final class RunningService {
                         engine.retention.inbox(), engine.deadLetterSettings.redriveRate(), contract.privacy()),
                 clock);
         registry = new Registry(name, links, configuration.registry(), meters, clock);
+        var recoverable = recoveryContext(made.deliveries());
+        gaps = new GapWatch(
+                recoverable,
+                timeout -> runtime.awaitConsuming(timeout) == null && runtime.databaseTrouble() == null,
+                meters);
+        recovery = new Recovery(recoverable, gaps, runtime.dryRun());
+    }
+
+    private RecoveryContext recoveryContext(Deliveries deliveries) {
+        var types = participant.consumes().stream().sorted().toList();
+        var kept = engine.retention;
+        return new RecoveryContext(
+                participant,
+                contract,
+                types.stream()
+                        .filter(type -> !participant.routes().hasSource(type))
+                        .flatMap(type ->
+                                deliveries.routes(type).stream().map(it -> new Subscriber(it.recipient(), type, it.queue())))
+                        .toList(),
+                types.stream()
+                        .filter(type -> !engine.isJournalled(type, contract.privacy()))
+                        .collect(Collectors.toSet()),
+                engine.topology.journal(),
+                Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit())),
+                engine.recoverySettings,
+                dependencies.database(),
+                dependencies.clock(),
+                links,
+                connector.deliveries(),
+                runtime::relay);
     }
 
     @SuppressWarnings("deprecation") // the released record has a component for it
@@ -188,6 +227,7 @@ public final class RunningService {
     private void startOnTables() throws InterruptedException {
         DatabaseClock clock = dependencies.clock();
         lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), runtime::isAtRest), clock::close);
+        lifecycle.start(Phase.MAINTENANCE, gaps::start, gaps::close);
         lifecycle.start(Phase.MAINTENANCE, retryQueues::start, retryQueues::close);
         lifecycle.start(
                 Phase.MAINTENANCE, () -> deadLetters.start(links.consuming(), runtime::isAtRest), deadLetters::close);
@@ -266,6 +306,7 @@ public final class RunningService {
         details.put("clock", Objects.requireNonNullElse(dependencies.clock().trouble(), "up"));
         details.put("deadLetters", deadLetters.parked());
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
+        gaps.describe(details);
         Optional.of(runtime.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
         retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
         registry.problem().ifPresent(it -> details.put("registry", it));
@@ -305,6 +346,10 @@ public final class RunningService {
 
     public Registry registry() {
         return registry;
+    }
+
+    public Recovery recovery() {
+        return recovery;
     }
 
     public DeadLetters deadLetters() {

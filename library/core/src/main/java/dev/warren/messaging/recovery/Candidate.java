@@ -1,0 +1,65 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.journal.JournalScan;
+import dev.warren.messaging.retry.FailedMessages;
+import io.cloudevents.CloudEvent;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A journal entry, as an event that one subscriber should have received. */
+record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
+
+    /** Returns the time that the publisher has stated, or null. */
+    @Nullable
+    Instant time() {
+        Date timestamp = entry.properties().getTimestamp();
+        return event(entry)
+                .map(CloudEvent::getTime)
+                .map(OffsetDateTime::toInstant)
+                .orElse(timestamp == null ? null : timestamp.toInstant());
+    }
+
+    /** Returns the UUID by which an erasure names the event's subject. */
+    static Optional<UUID> subject(Delivery entry) {
+        return event(entry)
+                .map(it -> Objects.toString(it.getExtension("subjectid"), it.getSubject()))
+                .flatMap(Candidate::uuid);
+    }
+
+    static Optional<UUID> uuid(@Nullable String text) {
+        try {
+            return Optional.ofNullable(text).map(UUID::fromString);
+        } catch (IllegalArgumentException otherText) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<CloudEvent> event(Delivery entry) {
+        try {
+            return Optional.of(EventMessages.event(entry.properties(), entry.body()));
+        } catch (RuntimeException reportedAsDeadLetter) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a copy that only this subscriber receives. */
+    Message message() {
+        var headers = new HashMap<>(Headers.of(entry.properties()));
+        headers.remove(JournalScan.OFFSET);
+        var properties = entry.properties().builder().headers(headers).build();
+        return FailedMessages.forwarded(
+                subscriber.recipient(),
+                subscriber.queue(),
+                new Delivery(entry.channel(), entry.envelope(), properties, entry.body()));
+    }
+}

@@ -1,0 +1,215 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.journal.JournalScan;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Compares a part of the journal with what the database accounts for, in batches. Use each object once. */
+final class Comparison {
+
+    private static final int BATCH = 2_000;
+    private static final int BATCH_BYTES = 4 << 20;
+
+    /** A relay publishes an event again within seconds. The inbox skips the rare duplicate that comes later. */
+    private static final int REMEMBERED = 50_000;
+
+    /**
+     * @param erased events that the database lacks, but that must not bring back a person's data
+     * @param offset of the last entry that was compared
+     */
+    record Batch(List<Candidate> missing, List<Candidate> erased, long offset) {}
+
+    interface Sink {
+        /** Returns whether the comparison is to continue. */
+        boolean accept(Batch batch) throws SQLException, InterruptedException;
+    }
+
+    private final RecoveryContext context;
+    private final MarkerRow row;
+    private final JournalPart part;
+    private final Privacy privacy;
+    private final EventMessages<?> messages;
+    private final Subscriptions stored;
+    private final KnownEvents known;
+    private final Map<String, List<Subscriber>> byType;
+    private final Map<Subscriber, Instant> since = new HashMap<>();
+    private final Set<UUID> erasedInJournal = new HashSet<>();
+    private final LinkedHashSet<UUID> reported = new LinkedHashSet<>();
+    private final Tally tally = new Tally();
+
+    Comparison(RecoveryContext context, MarkerRow row, JournalPart part) throws SQLException {
+        this.context = context;
+        this.row = row;
+        this.part = part;
+        privacy = context.contract().privacy();
+        messages = new EventMessages<>(context.service(), context.contract());
+        stored = Sql.transact(
+                context.database(),
+                it -> Subscriptions.read(it, context.service().name()));
+        known = new KnownEvents(context.service(), context.database());
+        byType = context.subscribers().stream().collect(Collectors.groupingBy(Subscriber::type));
+        Instant now = context.clock().instant();
+        context.subscribers().forEach(it -> since.put(it, stored.since(it).orElse(now)));
+    }
+
+    /** Returns whether the gap must be left to the instances that have other handlers, or wait until they stop. */
+    boolean isPartial() {
+        return stored.hasOtherHandlers(context);
+    }
+
+    Tally count() throws IOException, SQLException, InterruptedException {
+        run(-1, batch -> true);
+        return tally;
+    }
+
+    Tally tally() {
+        return tally;
+    }
+
+    /** Returns false if the sink has ended it. */
+    boolean run(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
+        Instant start = start();
+        Limitations.describe(context, row, stored, tally);
+        Optional.ofNullable(part.problem()).ifPresent(tally::unknown);
+        if (!known.hasAllRetries()) {
+            tally.unknown("More than %s retries are waiting, so some count as missing".formatted(KnownEvents.MOST_RETRIES));
+        }
+        if (part.end() < 0) {
+            return true;
+        }
+        findErasures(start);
+        long oldest = JournalScan.first(context.broker());
+        var batch = new ArrayList<Candidate>();
+        long bytes = 0;
+        try (var scan = new JournalScan(context.broker(), start, part.end())) {
+            for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
+                long offset = JournalScan.offset(entry);
+                if (offset == oldest && oldest > 0) {
+                    tally.unknown("The journal has dropped its entries before offset %s, so older missing events are unknown"
+                            .formatted(oldest));
+                }
+                if (offset > afterOffset && addCandidates(entry, batch)) {
+                    bytes += entry.body().length;
+                }
+                if (batch.size() >= BATCH || bytes >= BATCH_BYTES) {
+                    if (!sink.accept(compare(batch, offset))) {
+                        return false;
+                    }
+                    batch.clear();
+                    bytes = 0;
+                }
+            }
+        }
+        return sink.accept(compare(batch, part.end()));
+    }
+
+    private Instant start() {
+        Instant earliest = since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        Instant relevant = Collections.max(List.of(earliest, ignoredUntil())).minus(MarkerTable.MARGIN);
+        return Collections.max(List.of(row.completeUntil(), relevant));
+    }
+
+    private Instant ignoredUntil() {
+        return Objects.requireNonNullElse(row.ignoredUntil(), Instant.EPOCH);
+    }
+
+    /** A restore also undoes erasures, and each follows the events that it concerns. */
+    private void findErasures(Instant start) throws IOException, InterruptedException {
+        if (privacy.erasedBy().isEmpty()) {
+            return;
+        }
+        try (var scan = new JournalScan(context.broker(), start, part.end())) {
+            for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
+                if (privacy.endsWith(entry.envelope().getRoutingKey())) {
+                    Candidate.subject(entry).ifPresent(erasedInJournal::add);
+                }
+            }
+        }
+    }
+
+    /** The routing key decides, as it does for the bindings of the queues. */
+    private boolean addCandidates(Delivery entry, List<Candidate> batch) {
+        var subscribers = byType.get(entry.envelope().getRoutingKey());
+        boolean isIgnored = Replays.run(entry.properties()).isPresent()
+                && !context.service().catchesUp();
+        if (subscribers == null || isIgnored) {
+            return false;
+        }
+        Delivery identified = messages.identified(entry);
+        UUID id = Candidate.uuid(identified.properties().getMessageId()).orElse(null);
+        if (id == null) {
+            tally.skipped(Tally.Skipped.UNREADABLE);
+            return false;
+        }
+        subscribers.forEach(it -> batch.add(new Candidate(it, id, it.recipient().inboxId(id), identified)));
+        return true;
+    }
+
+    private Batch compare(List<Candidate> candidates, long offset) throws SQLException {
+        List<Candidate> absent = known.remove(candidates);
+        Set<UUID> erased = new HashSet<>(known.erased(
+                absent.stream().flatMap(it -> person(it).stream()).toList()));
+        Instant forgotten = context.clock().instant().minus(context.memory());
+        var batch = new Batch(new ArrayList<>(), new ArrayList<>(), offset);
+        for (Candidate it : absent) {
+            Instant time = it.time();
+            if ((time != null && !isExpected(it, time)) || !isFirstCopy(it)) {
+                continue;
+            }
+            if (time == null) {
+                tally.skipped(Tally.Skipped.UNREADABLE);
+            } else if (time.isBefore(forgotten)) {
+                tally.skipped(Tally.Skipped.FORGOTTEN);
+            } else if (Replays.run(it.entry().properties()).isPresent()) {
+                // Sagas and deciders with effects ignore these without an inbox row.
+                tally.skipped(Tally.Skipped.REPLAYED);
+            } else if (person(it)
+                    .filter(person -> erased.contains(person) || erasedInJournal.contains(person))
+                    .isPresent()) {
+                tally.skipped(Tally.Skipped.ERASED);
+                batch.erased().add(it);
+            } else {
+                tally.missing(it.subscriber(), time);
+                batch.missing().add(it);
+            }
+        }
+        return batch;
+    }
+
+    private boolean isExpected(Candidate candidate, Instant time) {
+        return time.isAfter(ignoredUntil()) && !time.isBefore(Objects.requireNonNull(since.get(candidate.subscriber())));
+    }
+
+    private boolean isFirstCopy(Candidate candidate) {
+        if (reported.size() >= REMEMBERED) {
+            reported.removeFirst();
+        }
+        return reported.add(candidate.inboxId());
+    }
+
+    private Optional<UUID> person(Candidate candidate) {
+        String type = candidate.subscriber().type();
+        return privacy.isImpersonal(type) || privacy.endsWith(type)
+                ? Optional.empty()
+                : Candidate.subject(candidate.entry());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Inbox;
+import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.outbox.Outbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Delivers the missing events of an approved gap through the outbox. Each batch is committed together with its journal
+ * offset, so it is delivered once, whichever instances take part or crash. Use each object once.
+ */
+final class GapDelivery implements Comparison.Sink {
+
+    /** Far below the outbox's capacity, at which the service would reject commands. */
+    private static final int MOST_UNSENT = 4_000;
+
+    private final RecoveryContext context;
+    private final UUID gap;
+    private final Outbox outbox = new Outbox();
+    private long offset;
+    private long delivered;
+
+    GapDelivery(RecoveryContext context, MarkerRow.OpenGap gap) {
+        this.context = context;
+        this.gap = gap.id();
+        offset = gap.offset();
+    }
+
+    long delivered() {
+        return delivered;
+    }
+
+    @Override
+    public boolean accept(Comparison.Batch batch) throws SQLException, InterruptedException {
+        if (batch.missing().isEmpty() && batch.erased().isEmpty()) {
+            return true;
+        }
+        while (Sql.transact(context.database(), it -> outbox.backlog(it, MOST_UNSENT))
+                        .messages()
+                >= MOST_UNSENT) {
+            // The outbox has no notification for this.
+            Thread.sleep(250);
+        }
+        Optional<List<Message>> stored = Sql.transact(context.database(), it -> store(it, batch));
+        if (stored.isEmpty()) {
+            return false;
+        }
+        context.relay().accept(stored.get());
+        offset = batch.offset();
+        delivered += batch.missing().size();
+        return true;
+    }
+
+    /** Returns empty if another instance is ahead, or if the gap has changed. */
+    private Optional<List<Message>> store(Connection transaction, Comparison.Batch batch) throws SQLException {
+        var open = context.table().lock(transaction).gap();
+        if (open == null || !open.id().equals(gap) || open.offset() != offset) {
+            return Optional.empty();
+        }
+        Instant now = context.clock().instant();
+        var messages =
+                new ArrayList<>(batch.missing().stream().map(Candidate::message).toList());
+        // Ordered events, such as the erasure itself, would otherwise wait for these.
+        for (Candidate it : batch.erased()) {
+            new Inbox().insert(transaction, List.of(it.inboxId()), now);
+            var order = new Turns(context.service(), it.subscriber().recipient().name());
+            messages.addAll(order.release(transaction, List.of(it.id())));
+        }
+        outbox.insert(transaction, messages, now);
+        context.table().delivered(transaction, gap, batch.offset());
+        return Optional.of(messages);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Forecast;
+import dev.warren.messaging.events.Message;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Tries the first missing events with the dry run that dead letters use. Use each object once. */
+final class GapForecast implements Comparison.Sink {
+
+    private static final int MOST_EVENTS = 1_000;
+    private static final int AT_ONCE = 100;
+
+    private final Forecast.Trial trial;
+    private final Instant now;
+    private final Map<String, Long> failing = new TreeMap<>();
+    private int matching;
+    private int skipped;
+
+    GapForecast(Forecast.Trial trial, Instant now) {
+        this.trial = trial;
+        this.now = now;
+    }
+
+    @Override
+    public boolean accept(Comparison.Batch batch) throws SQLException, InterruptedException {
+        var letters = batch.missing().stream()
+                .limit(MOST_EVENTS - matching)
+                .map(this::letter)
+                .toList();
+        var tried = letters.stream().filter(it -> !trial.skips(it)).toList();
+        matching += letters.size();
+        skipped += letters.size() - tried.size();
+        for (int from = 0; from < tried.size(); from += AT_ONCE) {
+            Forecast.outcome(trial.of(tried.subList(from, Math.min(tried.size(), from + AT_ONCE))))
+                    .forEach(reason -> failing.merge(reason, 1L, Long::sum));
+        }
+        return matching < MOST_EVENTS;
+    }
+
+    private DeadLetter letter(Candidate event) {
+        Message message = event.message();
+        return new DeadLetter(
+                message.id(),
+                event.id().toString(),
+                event.subscriber().type(),
+                "missing",
+                event.subscriber().recipient().label(),
+                0,
+                now,
+                now,
+                DeadLetter.Status.PARKED,
+                1,
+                message.properties(),
+                message.body(),
+                message.body().length);
+    }
+
+    Forecast result() {
+        return new Forecast(matching, Collections.unmodifiableMap(failing), skipped);
+    }
+}

@@ -1,0 +1,228 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.recovery.Gap.Cause;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The background job that exchanges the markers, resolves a gap and reports it. Thread-safe. */
+@ApiStatus.Internal
+public final class GapWatch {
+
+    private static final Logger log = LoggerFactory.getLogger(Recovery.class);
+    private static final Duration AT_STOP = Duration.ofSeconds(2);
+
+    /** Other parts report a short outage. */
+    private static final Duration REPORTED_AFTER = Duration.ofSeconds(50);
+
+    /** The state of the rest of the service. */
+    public interface Readiness {
+        /** Returns whether the database is available and the queues are consumed. It may wait for the latter. */
+        boolean await(Duration timeout) throws InterruptedException;
+    }
+
+    private final RecoveryContext context;
+    private final Readiness readiness;
+    private final Semaphore changes = new Semaphore(0);
+    private final Thread thread = Waits.thread("recovery", this::run);
+
+    private volatile @Nullable MarkerExchange exchange;
+    private volatile boolean isStopped;
+    private volatile MarkerRow.@Nullable OpenGap gap;
+    private volatile @Nullable GapResolver resolver;
+    private volatile @Nullable String problem;
+    private boolean isRegistered;
+    private long exchangeAt = System.nanoTime();
+
+    public GapWatch(RecoveryContext context, Readiness readiness, MeterRegistry meters) {
+        this.context = context;
+        this.readiness = readiness;
+        Gauge.builder("warren.recovery.gap", this, it -> it.cause() == null ? 0 : 1)
+                .description("1 while events may be missing because the database and the broker have disagreed")
+                .register(meters);
+        Gauge.builder("warren.recovery.missing", this, it -> it.report().map(Gap::missing).orElse(0L))
+                .description("Events that the journal has and the service lacks, at the last comparison of a gap")
+                .register(meters);
+    }
+
+    /** Call it when the tables exist and the database's time is known. */
+    public void start() {
+        exchange = new MarkerExchange(context);
+        thread.start();
+    }
+
+    /** Makes the job read the gap again. */
+    void changed() {
+        changes.release();
+    }
+
+    private void run() throws InterruptedException {
+        Duration interval = context.settings().interval();
+        var backoff = new Backoff(Duration.ofMillis(100), interval);
+        long workedAt = System.nanoTime();
+        boolean hasChanged = false;
+        while (!isStopped) {
+            Duration pause;
+            try {
+                if (work(Objects.requireNonNull(exchange), hasChanged)) {
+                    backoff.reset();
+                    problem = null;
+                    pause = untilDue();
+                } else {
+                    pause = backoff.next();
+                }
+                workedAt = System.nanoTime();
+            } catch (IOException | SQLException | RuntimeException e) {
+                if (context.links().publishing().isBlocked() || context.links().publishing().trouble() != null) {
+                    workedAt = System.nanoTime();
+                }
+                failed(e, System.nanoTime() - workedAt > REPORTED_AFTER.plus(interval).toNanos());
+                pause = BrokerTrouble.isMissingRight(e) ? Duration.ofMinutes(1) : backoff.next();
+            }
+            hasChanged = changes.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private Duration untilDue() {
+        Duration pause = Duration.ofNanos(exchangeAt - System.nanoTime());
+        GapResolver current = resolver;
+        return current == null ? pause : Collections.min(List.of(pause, current.untilNext()));
+    }
+
+    /** Returns false if the service is not ready for it. */
+    private boolean work(MarkerExchange markers, boolean hasChanged)
+            throws IOException, SQLException, InterruptedException {
+        if (!isRegistered) {
+            observe(markers.register());
+            isRegistered = true;
+        }
+        if (!readiness.await(context.settings().interval()) || isStopped) {
+            return false;
+        }
+        if (System.nanoTime() - exchangeAt >= 0) {
+            observe(markers.run());
+            exchangeAt = System.nanoTime() + context.settings().interval().toNanos();
+        }
+        GapResolver due = resolver;
+        if (hasChanged || (due != null && !due.untilNext().isPositive())) {
+            resolve();
+        }
+        return true;
+    }
+
+    private void resolve() throws IOException, SQLException, InterruptedException {
+        MarkerRow row = context.row().orElse(null);
+        observe(row);
+        GapResolver current = resolver;
+        if (row != null && row.gap() != null && current != null) {
+            current.advance(row, row.gap());
+            observe(context.row().orElse(null));
+        }
+    }
+
+    private void observe(@Nullable MarkerRow row) {
+        var before = gap;
+        var open = row == null ? null : row.gap();
+        if (open == null || before == null || !open.id().equals(before.id())) {
+            resolver = open == null ? null : new GapResolver(context, open.id());
+        }
+        gap = open;
+        if (open == null) {
+            return;
+        }
+        if (open.approvedBy() != null && (before == null || before.approvedBy() == null)) {
+            changed();
+        }
+        Cause cause = open.cause();
+        if (cause != null && (before == null || before.cause() != cause)) {
+            log.warn(
+                    "{} may lack events of queue {}, because {}. Health shows the comparison with the journal under"
+                            + " \"gap\". {}",
+                    context.service().name(),
+                    context.service().queue(),
+                    cause.description(),
+                    cause == Cause.NEW_BROKER
+                            ? "Messages that only the old broker has cannot be recovered from this one"
+                            : "Unless the gap closes, recover or dismiss it in the console or with Warren.recovery()");
+        }
+    }
+
+    private void failed(Exception e, boolean hasLasted) {
+        String reason = e instanceof SQLException ? Failures.reason(e) : BrokerTrouble.inWords(e);
+        boolean isRefused = BrokerTrouble.isMissingRight(e);
+        if (isStopped || !(isRefused || hasLasted)) {
+            log.debug("The check for missing events failed and will be retried: {}", reason);
+            return;
+        }
+        String text = "A restored database or a new broker is not detected or repaired at the moment: %s. The check needs"
+                        .formatted(reason)
+                + " Warren's tables, the journal, and the queue and exchanges "
+                + MarkerQueue.name(context.service().name()) + "*";
+        // Without reminders, because a service may be meant to run without the permission.
+        if (problem == null) {
+            log.warn("{}", text);
+        }
+        problem = text;
+    }
+
+    private @Nullable Cause cause() {
+        var open = gap;
+        return open == null ? null : open.cause();
+    }
+
+    private Optional<Gap> report() {
+        return Optional.ofNullable(resolver).map(GapResolver::report);
+    }
+
+    /** Adds the keys {@code gap} and {@code recovery} if there is something to report. */
+    public void describe(Map<String, Object> health) {
+        Cause cause = cause();
+        if (cause != null) {
+            health.put(
+                    "gap",
+                    report().map(Gap::toString)
+                            .orElse("%s: %s. The journal is being compared".formatted(cause, cause.description())));
+        }
+        Optional.ofNullable(problem).ifPresent(it -> health.put("recovery", it));
+    }
+
+    /** Exchanges the markers a last time, and blocks for two seconds at most. */
+    public void close() throws InterruptedException {
+        MarkerExchange markers = exchange;
+        boolean wasStopped = isStopped;
+        isStopped = true;
+        try {
+            if (!wasStopped && markers != null && readiness.await(Duration.ZERO)) {
+                Thread last = Waits.thread("recovery-stop", () -> {
+                    try {
+                        markers.runBeforeStop();
+                    } catch (IOException | SQLException | RuntimeException e) {
+                        failed(e, false);
+                    }
+                });
+                last.start();
+                last.join(AT_STOP);
+                last.interrupt();
+            }
+        } finally {
+            thread.interrupt();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.broker.Sight;
+import dev.warren.messaging.journal.JournalScan;
+import dev.warren.messaging.topology.Definitions;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of the journal that a gap covers. Later entries have reached the service's queues.
+ *
+ * @param end the last offset, or -1 if there is no entry
+ * @param problem why the service has no journal, or null if it has one
+ */
+record JournalPart(long end, @Nullable String problem) {
+
+    /** Call it while the service's queues are bound. */
+    static JournalPart untilNow(RecoveryContext context) throws IOException, InterruptedException {
+        if (context.subscribers().isEmpty()) {
+            return new JournalPart(-1, null);
+        }
+        try {
+            if (!context.expectsJournal()
+                    && Sight.ofQueue(context.broker(), Definitions.JOURNAL).outcome() != Sight.Outcome.THERE) {
+                return new JournalPart(-1, "The journal is off, so the missing events are unknown");
+            }
+            return new JournalPart(JournalScan.end(context.broker()), null);
+        } catch (IOException e) {
+            if (!BrokerTrouble.isMissingRight(e)) {
+                throw e;
+            }
+            return new JournalPart(-1, "The broker user may not read the journal, so the missing events are unknown");
+        }
+    }
+}

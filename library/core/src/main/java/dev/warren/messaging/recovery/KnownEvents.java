@@ -1,0 +1,96 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Row;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.outbox.WireProperties;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the events that the database accounts for, during one comparison. Not thread-safe. */
+final class KnownEvents {
+
+    static final int MOST_RETRIES = 200_000;
+
+    private static final String RETRIES =
+            "select id, properties from /*warren.*/outbox where exchange = ? and id > ? order by id limit 1000";
+
+    /** An erasure deletes a dead letter, and leaves only its entry in the audit log. */
+    private static final String LETTERS = """
+            select message_id, handler from /*warren.*/dead_letters where message_id = any(?)
+            union all
+            select message_id, null from /*warren.*/dead_letter_audit where action = 'ERASED' and message_id = any(?)""";
+
+    private record Letter(String messageId, @Nullable String handler) {}
+
+    private final Participant service;
+    private final DataSource database;
+    private final Set<UUID> retries = new HashSet<>();
+
+    /** Reads the inbox ids of the retries and other copies that wait in the outbox. */
+    KnownEvents(Participant service, DataSource database) throws SQLException {
+        this.service = service;
+        this.database = database;
+        List<UUID> page = List.of(new UUID(0, 0));
+        while (!page.isEmpty() && hasAllRetries()) {
+            page = Sql.select(database, RETRIES, this::addRetry, service.ownExchange(), page.getLast());
+        }
+    }
+
+    private UUID addRetry(Row row) throws SQLException {
+        var properties = WireProperties.read(row.bytes("properties"));
+        Candidate.uuid(properties.getMessageId())
+                .ifPresent(it -> retries.add(Recipient.of(service, properties).inboxId(it)));
+        return row.id("id");
+    }
+
+    boolean hasAllRetries() {
+        return retries.size() < MOST_RETRIES;
+    }
+
+    /** Returns the candidates that are not handled, being retried, held or dead letters of any status. */
+    List<Candidate> remove(List<Candidate> candidates) throws SQLException {
+        var left = new ArrayList<>(candidates);
+        left.removeIf(it -> retries.contains(it.inboxId()));
+        removeFound(left, "select message_id from /*warren.*/inbox where message_id = any(?::uuid[])");
+        removeFound(left, "select message_id::uuid from /*warren.*/held_events where message_id = any(?)");
+        if (!left.isEmpty()) {
+            var ids = Sql.array("text", left, it -> it.id().toString());
+            var letters = Sql.select(
+                            database, LETTERS, row -> new Letter(row.text("message_id"), row.text("handler")), ids, ids)
+                    .stream()
+                    .collect(Collectors.groupingBy(Letter::messageId));
+            left.removeIf(it -> letters.getOrDefault(it.id().toString(), List.of()).stream()
+                    .anyMatch(letter -> isOf(letter, it.subscriber().recipient())));
+        }
+        return left;
+    }
+
+    private static boolean isOf(Letter letter, Recipient recipient) {
+        return letter.handler() == null || letter.handler().equals(recipient.label());
+    }
+
+    private void removeFound(List<Candidate> candidates, String query) throws SQLException {
+        if (!candidates.isEmpty()) {
+            var ids = Sql.array("text", candidates, it -> it.inboxId().toString());
+            var found = new HashSet<>(Sql.select(database, query, row -> row.id("message_id"), ids));
+            candidates.removeIf(it -> found.contains(it.inboxId()));
+        }
+    }
+
+    List<UUID> erased(Collection<UUID> subjects) throws SQLException {
+        String query = "select subject from /*warren.*/erased_subjects where subject = any(?)";
+        return subjects.isEmpty()
+                ? List.of()
+                : Sql.select(database, query, row -> row.id("subject"), Sql.ids(subjects));
+    }
+}

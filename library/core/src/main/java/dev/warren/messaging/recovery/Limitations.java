@@ -1,0 +1,38 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.inbox.Recipient;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.TreeSet;
+
+/** Describes the handlers and event types about which the journal cannot tell everything. */
+final class Limitations {
+
+    private Limitations() {}
+
+    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Tally tally) {
+        Participant service = context.service();
+        var unjournalled = new TreeSet<>(service.consumes());
+        unjournalled.removeIf(
+                it -> !context.unjournalled().contains(it) && !service.routes().hasSource(it));
+        if (!unjournalled.isEmpty()) {
+            tally.unknown("The journal does not keep %s, so missing events of these types are unknown"
+                    .formatted(String.join(", ", unjournalled)));
+        }
+        Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
+        for (var other : stored.otherThan(context.subscribers(), drained)) {
+            tally.unknown("This release lacks the handler %s of %s, so its events are not compared"
+                    .formatted(new Recipient(service, other.handler().isEmpty() ? null : other.handler()).label(), other.type()));
+        }
+        // A restore can remove the record that a handler was added.
+        if (row.gap() != null && row.gap().isUndone()) {
+            for (Subscriber it : context.subscribers()) {
+                stored.since(it)
+                        .filter(since -> since.isAfter(drained.plusSeconds(1)))
+                        .ifPresent(since -> tally.unknown("The database knows the handler %s only since %s, so its earlier events are not compared"
+                                .formatted(it.recipient().label(), since.truncatedTo(ChronoUnit.SECONDS))));
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.Gap.Cause;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the markers before a deployment, and changes neither. */
+@ApiStatus.Internal
+public record MarkerCheck(Participant service, DataSource database) {
+
+    private static final MarkerRow NEW_TABLES = new MarkerRow(List.of(), null, false, false, Instant.EPOCH, null, null);
+
+    /** Returns the cause of the gap that is open, or that a start would open. */
+    public Optional<Cause> run(com.rabbitmq.client.Connection broker)
+            throws IOException, SQLException, InterruptedException {
+        if (!MarkerQueue.exists(broker, service.name())) {
+            return diagnose(null, Set.of());
+        }
+        // The database is read while no instance can exchange the markers.
+        try (var queue = MarkerQueue.open(broker, service.name())) {
+            return diagnose(
+                    queue.marker().map(Marker::id).orElse(null),
+                    new QueueWitnesses(broker, service.name())
+                            .find(service.queues().keySet()));
+        }
+    }
+
+    private Optional<Cause> diagnose(@Nullable UUID marker, Set<String> watched) throws SQLException {
+        return Sql.transact(database, transaction -> {
+            Sql.update(transaction, "set local lock_timeout = '10s'");
+            String exists = "select from (select to_regclass(/*warren.*/'warren_markers') as id) as it where id is not null";
+            boolean hasTable = !Sql.select(transaction, exists, row -> true).isEmpty();
+            MarkerRow row =
+                    hasTable ? new MarkerTable(service.name()).find(transaction).orElse(NEW_TABLES) : NEW_TABLES;
+            boolean hasLostQueue = hasTable
+                    && Subscriptions.read(transaction, service.name())
+                            .hasLost(service.queues().keySet(), watched);
+            return row.diagnose(new MarkerRow.Observation(marker, null, marker == null, hasLostQueue), service)
+                    .map(MarkerRow.Finding::cause)
+                    .or(() -> Optional.ofNullable(row.gap()).map(MarkerRow.OpenGap::cause));
+        });
+    }
+}

@@ -1,0 +1,155 @@
+package dev.warren.messaging.recovery;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.MessageProperties;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Sight;
+import dev.warren.messaging.broker.Subscription;
+import dev.warren.messaging.topology.Definitions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Exclusive access to the queue that holds a service's {@link Marker}. The queue has a single active consumer, so the
+ * broker serializes all instances, whichever database they use. Closing it leaves the marker in the queue unless it was
+ * replaced. For one thread.
+ */
+@ApiStatus.Internal
+public final class MarkerQueue implements AutoCloseable {
+
+    private static final String MARKER = "warren.marker";
+    private static final String PROBE = "warren.probe";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration NEXT_PROBE = Duration.ofMillis(250);
+    private static final Map<String, Object> ARGUMENTS = Map.of(
+            "x-queue-type", "quorum",
+            "x-single-active-consumer", true,
+            "x-overflow", "reject-publish",
+            "x-delivery-limit", 1_000_000_000);
+
+    private final Channel channel;
+    private final String name;
+    private final List<Delivery> markers = new ArrayList<>();
+
+    private MarkerQueue(Channel channel, String name) {
+        this.channel = channel;
+        this.name = name;
+    }
+
+    /** Returns the name of the queue and of its exchange. The permissions of every release cover this prefix. */
+    public static String name(String service) {
+        return Definitions.REGISTRY + "." + service + ".marker";
+    }
+
+    public static boolean exists(Connection broker, String service) throws IOException {
+        return isPresent(Sight.ofQueue(broker, name(service)));
+    }
+
+    static boolean isPresent(Sight sight) throws IOException {
+        if (sight.why() != null && !sight.why().contains("NOT_FOUND")) {
+            throw new IOException(sight.why());
+        }
+        return sight.why() == null;
+    }
+
+    /** Returns whether the exchange is new. It survives when an operator purges or deletes all queues. */
+    static boolean declare(Connection broker, String service) throws IOException {
+        String name = name(service);
+        boolean isNew = Sight.ofExchange(broker, name).outcome() == Sight.Outcome.MISSING;
+        Channel channel = Link.channel(broker);
+        try {
+            channel.exchangeDeclare(name, "fanout", true);
+            channel.queueDeclare(name, true, false, false, ARGUMENTS);
+            channel.queueBind(name, name, "");
+            return isNew;
+        } finally {
+            Link.abort(channel);
+        }
+    }
+
+    /** Blocks until no other consumer has the queue, and reads it. */
+    public static MarkerQueue open(Connection broker, String service) throws IOException, InterruptedException {
+        var queue = new MarkerQueue(Link.channel(broker), name(service));
+        try {
+            queue.read();
+            return queue;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            queue.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Only a message that comes back proves the end, because a queue without a leader reports that it is empty. It must
+     * be sent after the first delivery: until then, the consumer before this one may still add a marker.
+     */
+    private void read() throws IOException, InterruptedException {
+        var arrived = new LinkedBlockingQueue<Delivery>();
+        channel.confirmSelect();
+        var subscription = new Subscription(channel, name, 1_000, Map.of(), arrived::add);
+        UUID end = null;
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < TIMEOUT.toNanos()) {
+            Delivery next = arrived.poll(NEXT_PROBE.toMillis(), TimeUnit.MILLISECONDS);
+            if (next == null) {
+                subscription.requireAlive();
+                if (end == null) {
+                    // The queue may be empty.
+                    publish(PROBE, UUID.randomUUID(), new byte[0]);
+                }
+                continue;
+            }
+            if (end == null) {
+                end = UUID.randomUUID();
+                publish(PROBE, end, new byte[0]);
+            }
+            if (MARKER.equals(next.properties().getType())) {
+                markers.add(next);
+            } else {
+                next.acknowledge();
+                if (end.toString().equals(next.properties().getMessageId())) {
+                    return;
+                }
+            }
+        }
+        throw new IOException("queue %s is unavailable, or another consumer holds it".formatted(name));
+    }
+
+    /** Returns the newest marker, or empty if the queue has none. */
+    public Optional<Marker> marker() {
+        return markers.isEmpty() ? Optional.empty() : Optional.of(Marker.of(markers.getLast()));
+    }
+
+    void replace(Marker marker) throws IOException, InterruptedException {
+        publish(MARKER, marker.id(), marker.body());
+        markers.forEach(Delivery::acknowledge);
+    }
+
+    private void publish(String type, UUID id, byte[] body) throws IOException, InterruptedException {
+        var properties = MessageProperties.MINIMAL_PERSISTENT_BASIC.builder();
+        channel.basicPublish(name, "", properties.type(type).messageId(id.toString()).build(), body);
+        try {
+            if (!channel.waitForConfirms(TIMEOUT.toMillis())) {
+                throw new IOException("queue %s has refused a message".formatted(name));
+            }
+        } catch (TimeoutException e) {
+            throw new IOException("queue %s has not confirmed a message".formatted(name), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Link.abort(channel);
+    }
+}

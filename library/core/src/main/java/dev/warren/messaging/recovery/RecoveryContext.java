@@ -1,0 +1,88 @@
+package dev.warren.messaging.recovery;
+
+import com.rabbitmq.client.Channel;
+import dev.warren.messaging.Contract;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Links;
+import dev.warren.messaging.consume.OpenDeliveries;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.events.Message;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What detection and recovery need from the rest of a service.
+ *
+ * @param subscribers all handlers, sagas and deciders, with each type that they consume
+ * @param unjournalled the consumed types that the journal does not keep
+ * @param expectsJournal the setting {@code messaging.topology.journal}
+ * @param memory how long the inbox, the dead letters and their audit log all keep their rows
+ * @param relay takes messages that are committed to the outbox
+ */
+@ApiStatus.Internal
+public record RecoveryContext(
+        Participant service,
+        Contract<?> contract,
+        List<Subscriber> subscribers,
+        Set<String> unjournalled,
+        boolean expectsJournal,
+        Duration memory,
+        RecoverySettings settings,
+        DataSource database,
+        Clock clock,
+        Links links,
+        OpenDeliveries deliveries,
+        Consumer<List<Message>> relay) {
+
+    MarkerTable table() {
+        return new MarkerTable(service.name());
+    }
+
+    Set<String> queues() {
+        return subscribers.stream().map(Subscriber::queue).collect(Collectors.toSet());
+    }
+
+    Optional<MarkerRow> row() throws SQLException {
+        return Sql.transact(database, table()::find);
+    }
+
+    com.rabbitmq.client.Connection broker() throws IOException {
+        return links.consuming().current().orElseThrow(() -> new IOException("there is no connection to the broker"));
+    }
+
+    /** Returns the most messages that can be ready for each of the {@link #queues}, including retries and dead letters. */
+    Map<String, Long> depths() throws IOException {
+        if (subscribers.isEmpty()) {
+            return Map.of();
+        }
+        Channel channel = Link.channel(broker());
+        try {
+            // In the order in which a failed message travels.
+            var depths = new HashMap<String, Long>();
+            for (String queue : queues()) {
+                depths.put(queue, channel.messageCount(queue));
+            }
+            for (Duration delay : Participant.RETRY_QUEUE_DELAYS) {
+                long retries = channel.messageCount(service.retryQueue(delay));
+                depths.computeIfPresent(service.queue(), (queue, ready) -> ready + retries);
+            }
+            long dead = channel.messageCount(service.deadQueue());
+            depths.replaceAll((queue, ready) -> ready + dead);
+            return depths;
+        } finally {
+            Link.abort(channel);
+        }
+    }
+}

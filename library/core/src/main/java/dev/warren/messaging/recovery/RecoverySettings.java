@@ -1,0 +1,34 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.Setting;
+import dev.warren.messaging.Settings;
+import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
+
+@Setting.Group(
+        name = "messaging.recovery",
+        meaning = "Detection and recovery of missing events, under `messaging.recovery`.")
+@ApiStatus.Internal
+public record RecoverySettings(
+        @Setting(
+                usual = "20s",
+                meaning = "Interval at which an instance compares the markers in its database and on its broker,"
+                        + " 100 ms to 1 min")
+        Duration interval,
+
+        @Setting(
+                usual = "true",
+                meaning = "Whether events that never reached the service, because its broker or queue was replaced,"
+                        + " are delivered from the journal without an operator")
+        boolean deliverMissed,
+
+        @Setting(
+                usual = "false",
+                meaning = "Whether events whose effects a restore has undone are delivered again without an operator."
+                        + " Their handlers may repeat emails and other calls")
+        boolean repeatUndone) {
+
+    public RecoverySettings {
+        Settings.between("messaging.recovery.interval", interval, Duration.ofMillis(100), Duration.ofMinutes(1));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one service in {@code warren_subscriptions}, as they were read. */
+record Subscriptions(List<Stored> rows) {
+
+    record Stored(
+            String handler,
+            String type,
+            Instant since,
+            Instant seenAt,
+            @Nullable String watchedQueue) {
+
+        boolean isOf(Subscriber subscriber) {
+            return handler.equals(subscriber.handler()) && type.equals(subscriber.type());
+        }
+    }
+
+    /** A handler that the service has run without for an hour has not missed the events of that time. */
+    private static final String REGISTER = """
+            with absent as (
+                select max(seen_at) - interval '1 hour' from /*warren.*/warren_subscriptions where service = ?)
+            insert into /*warren.*/warren_subscriptions as stored (service, handler, type, watched_queue, since, seen_at)
+            select ?, *, ?, now() from unnest(?::text[], ?::text[], ?::text[])
+            on conflict (service, handler, type) do update set
+                seen_at = excluded.seen_at,
+                since = case when stored.seen_at < (table absent) then excluded.since else stored.since end,
+                watched_queue = case when ? or stored.seen_at < (table absent) then excluded.watched_queue
+                                     else stored.watched_queue end""";
+
+    static Subscriptions read(Connection connection, String service) throws SQLException {
+        return new Subscriptions(Sql.select(
+                connection,
+                "select handler, type, since, seen_at, watched_queue from /*warren.*/warren_subscriptions where service = ?",
+                row -> new Stored(
+                        row.text("handler"),
+                        row.text("type"),
+                        row.time("since"),
+                        row.time("seen_at"),
+                        row.text("watched_queue")),
+                service));
+    }
+
+    /** @param watched the queues that have a witness, or null if the broker was not asked */
+    static void register(
+            Connection transaction,
+            String service,
+            List<Subscriber> subscribers,
+            Instant startedAt,
+            @Nullable Set<String> watched)
+            throws SQLException {
+        Sql.update(
+                transaction,
+                REGISTER,
+                service,
+                service,
+                startedAt,
+                Sql.array("text", subscribers, Subscriber::handler),
+                Sql.array("text", subscribers, Subscriber::type),
+                Sql.array(
+                        "text", subscribers, it -> watched != null && watched.contains(it.queue()) ? it.queue() : null),
+                watched != null);
+    }
+
+    Optional<Instant> since(Subscriber subscriber) {
+        return rows.stream().filter(it -> it.isOf(subscriber)).findAny().map(Stored::since);
+    }
+
+    /** Returns whether one of the queues has had a witness that is now gone. */
+    boolean hasLost(Set<String> queues, Set<String> watched) {
+        return rows.stream()
+                .map(Stored::watchedQueue)
+                .anyMatch(it -> it != null && queues.contains(it) && !watched.contains(it));
+    }
+
+    /**
+     * Returns whether other instances have handlers that this one lacks, and whose events it would overlook. An
+     * instance without any handlers also waits for those that are scaled to zero.
+     */
+    boolean hasOtherHandlers(RecoveryContext context) {
+        Duration recently = context.subscribers().isEmpty()
+                ? context.memory()
+                : context.settings().interval().multipliedBy(3);
+        return !otherThan(context.subscribers(), context.clock().instant().minus(recently))
+                .isEmpty();
+    }
+
+    /** Returns the rows of other releases that have run since a time. */
+    List<Stored> otherThan(List<Subscriber> subscribers, Instant seenSince) {
+        return rows.stream()
+                .filter(it -> !it.seenAt().isBefore(seenSince)
+                        && subscribers.stream().noneMatch(it::isOf))
+                .toList();
+    }
+}

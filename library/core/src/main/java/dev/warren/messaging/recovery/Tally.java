@@ -1,0 +1,71 @@
+package dev.warren.messaging.recovery;
+
+import dev.warren.messaging.recovery.Gap.Cause;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The result of one comparison of the journal with the database. Not thread-safe. */
+final class Tally {
+
+    /** The reasons for which an event that the database lacks is not delivered. */
+    enum Skipped {
+        FORGOTTEN("are older than the retention of the inbox or the dead letters, so they may have been handled"),
+        UNREADABLE("have no valid id or time"),
+        REPLAYED("are marked as replayed"),
+        ERASED("are about erased persons");
+
+        private final String description;
+
+        Skipped(String description) {
+            this.description = description;
+        }
+    }
+
+    private final Map<String, Long> byHandler = new HashMap<>();
+    private final Map<String, Long> byQueue = new HashMap<>();
+    private final Map<Skipped, Long> skipped = new EnumMap<>(Skipped.class);
+    private final Set<String> unknown = new LinkedHashSet<>();
+    private @Nullable Instant first;
+    private @Nullable Instant last;
+
+    void missing(Subscriber subscriber, Instant time) {
+        byHandler.merge(subscriber.recipient().label(), 1L, Long::sum);
+        byQueue.merge(subscriber.queue(), 1L, Long::sum);
+        first = first == null || time.isBefore(first) ? time : first;
+        last = last == null || time.isAfter(last) ? time : last;
+    }
+
+    void skipped(Skipped reason) {
+        skipped.merge(reason, 1L, Long::sum);
+    }
+
+    void unknown(String sentence) {
+        unknown.add(sentence);
+    }
+
+    Map<String, Long> byQueue() {
+        return byQueue;
+    }
+
+    List<String> unknown() {
+        var all = new ArrayList<>(unknown);
+        skipped.forEach((reason, count) ->
+                all.add("Events that are not delivered because they %s: %s".formatted(reason.description, count)));
+        return all;
+    }
+
+    /** @param depths the most messages that can be waiting for each queue */
+    Gap toGap(MarkerRow.OpenGap gap, Cause cause, Map<String, Long> depths) {
+        long queued = byQueue.entrySet().stream()
+                .mapToLong(it -> Math.min(it.getValue(), depths.getOrDefault(it.getKey(), 0L)))
+                .sum();
+        return new Gap(gap.id(), cause, gap.noticedAt(), byHandler, first, last, queued, unknown(), gap.approvedBy());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.warren.messaging.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.MarkerRow.Finding;
+import dev.warren.messaging.recovery.MarkerRow.Observation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class MarkerRowTest {
+
+    private static final Participant SERVICE = new Participant("stock", "stock", Set.of());
+    private static final UUID CONFIRMED = new UUID(0, 1);
+    private static final UUID UNSENT = new UUID(0, 2);
+    private static final UUID FOREIGN = new UUID(0, 3);
+
+    private static MarkerRow row(boolean hasMoved) {
+        return new MarkerRow(List.of(UNSENT), CONFIRMED, hasMoved, false, Instant.EPOCH, null, null);
+    }
+
+    @Test
+    void a_crash_before_or_after_the_broker_has_the_next_marker_is_no_finding() {
+        for (UUID onBroker : List.of(CONFIRMED, UNSENT)) {
+            assertThat(row(false).diagnose(new Observation(onBroker, null, false, false), SERVICE))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void a_foreign_marker_is_another_database_only_if_this_one_has_kept_its_own() {
+        assertThat(row(false).diagnose(new Observation(FOREIGN, UNSENT, false, false), SERVICE))
+                .contains(new Finding(Cause.SHARED_QUEUE, true));
+        assertThat(row(false).diagnose(new Observation(FOREIGN, FOREIGN, false, false), SERVICE))
+                .contains(new Finding(Cause.RESTORED, true));
+    }
+
+    @Test
+    void with_another_database_server_only_a_broker_that_was_never_used_proves_that_nothing_was_undone() {
+        assertThat(row(true).diagnose(new Observation(null, null, true, true), SERVICE))
+                .contains(new Finding(Cause.NEW_BROKER, false));
+        assertThat(row(true).diagnose(new Observation(null, null, false, true), SERVICE))
+                .contains(new Finding(Cause.NEW_BROKER, true));
+        assertThat(row(true).diagnose(new Observation(CONFIRMED, null, false, true), SERVICE))
+                .contains(new Finding(Cause.QUEUE_REPLACED, true));
+    }
+
+    @Test
+    void empty_tables_are_a_finding_unless_the_service_catches_up() {
+        var empty = new MarkerRow(List.of(), null, false, false, Instant.EPOCH, null, null);
+        var seen = new Observation(FOREIGN, null, false, false);
+
+        assertThat(empty.diagnose(seen, SERVICE)).contains(new Finding(Cause.RESTORED, true));
+        assertThat(empty.diagnose(seen, SERVICE.catchingUp())).isEmpty();
+    }
+}
