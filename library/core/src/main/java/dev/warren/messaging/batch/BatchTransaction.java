@@ -4,6 +4,7 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
@@ -73,6 +74,10 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         List<Arrival<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
         arrivals.addAll(due);
         var inputs = arrivals.stream().map(Arrival::input).toList();
+        // Otherwise a new inbox row has started the lease. Asking would cost a pipelined batch a round trip.
+        if (!inputs.isEmpty() && (states.isPipelined() || fresh.get().isEmpty())) {
+            TransactionLease.begin(transaction);
+        }
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);
         withoutDuplicates(batch, fresh.get(), fold::addDuplicate).forEach(fold::add);

@@ -224,6 +224,7 @@ public final class BorrowedConnection implements AutoCloseable {
         if (!pooled.getAutoCommit()) {
             pooled.rollback();
         }
+        use.endLease();
         if (!changes.isEmpty()) {
             pooled.setAutoCommit(true);
             changes.restoreAll();

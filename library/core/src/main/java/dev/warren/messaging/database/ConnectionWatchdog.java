@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A socket timeout would also end slow statements of the application and waits for locks. So the watchdog asks the
  * server, on another connection, whether it is working on the statement. One thread serves all services of the process,
- * and ends when none of them uses a database.
+ * also renews each {@link TransactionLease}, and ends when none of them uses a database.
  */
 @ApiStatus.Internal
 public final class ConnectionWatchdog {
@@ -74,6 +74,14 @@ public final class ConnectionWatchdog {
             }
         }
 
+        /** To be called when its transaction has ended, before another thread can borrow the connection. */
+        void endLease() {
+            PgConnection ended = driver;
+            if (ended != null) {
+                TransactionLease.end(ended);
+            }
+        }
+
         @Override
         public void close() {
             uses.remove(this);
@@ -95,21 +103,33 @@ public final class ConnectionWatchdog {
         background.set(true);
     }
 
+    static boolean isBackgroundJob() {
+        return background.get();
+    }
+
     public static Use begin(Source source) {
         var use = new Use(source);
         uses.add(use);
+        start();
+        return use;
+    }
+
+    static void start() {
         wasUsed = true;
         if (!running.get() && running.compareAndSet(false, true)) {
             Supervisor.PROCESS
                     .thread("database-watchdog", () -> false, new ConnectionWatchdog()::run)
                     .start();
         }
-        return use;
+    }
+
+    private static boolean isNeeded() {
+        return !uses.isEmpty() || TransactionLease.areRunning();
     }
 
     private void run() {
         do {
-            for (int idle = 0; idle < IDLE_TICKS; idle = wasUsed || !uses.isEmpty() ? 0 : idle + 1) {
+            for (int idle = 0; idle < IDLE_TICKS; idle = wasUsed || isNeeded() ? 0 : idle + 1) {
                 wasUsed = false;
                 LockSupport.parkNanos(TICK.toNanos());
                 try {
@@ -119,11 +139,13 @@ public final class ConnectionWatchdog {
                 }
             }
             known.clear();
+            TransactionLease.forgetConnections();
             running.set(false);
-        } while (!uses.isEmpty() && running.compareAndSet(false, true));
+        } while (isNeeded() && running.compareAndSet(false, true));
     }
 
     private void check() {
+        TransactionLease.renewAll();
         known.keySet().removeIf(it -> it.getQueryExecutor().isClosed());
         roundTrips.values().removeIf(RoundTrip::isOver);
         losses.values().removeIf(at -> System.nanoTime() - at > RECENT.toNanos());

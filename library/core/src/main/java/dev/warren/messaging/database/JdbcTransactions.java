@@ -12,6 +12,6 @@ public record JdbcTransactions(DataSource database) implements Transactions {
 
     @Override
     public void run(Sql.Work<?> work) throws SQLException {
-        Sql.transact(database, work);
+        Sql.transactWithoutLease(database, work);
     }
 }

@@ -89,6 +89,16 @@ public final class Sql {
      *     transaction
      */
     public static <T> T transact(DataSource database, Work<T> work) throws SQLException {
+        return transactWithoutLease(database, transaction -> {
+            if (ConnectionWatchdog.isBackgroundJob()) {
+                TransactionLease.beginJob(transaction);
+            }
+            return work.in(transaction);
+        });
+    }
+
+    /** For work that starts its lease with one of its own statements, which saves a round trip. */
+    static <T> T transactWithoutLease(DataSource database, Work<T> work) throws SQLException {
         try (var borrowed = BorrowedConnection.forTransactions(database)) {
             Connection transaction = borrowed.connection();
             try {

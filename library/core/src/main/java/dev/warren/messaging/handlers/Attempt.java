@@ -116,13 +116,21 @@ final class Attempt {
                 chain.transact(this::inTransaction);
             }
         } catch (Throwable e) {
-            return thrown != null ? thrown : e;
+            return withoutBlame(thrown != null ? thrown : e);
         }
         if (called) {
             FailPoint.AFTER_HANDLERS_COMMIT.reached();
             FailPoint.AFTER_COMMIT.reached();
         }
         return committedFailure;
+    }
+
+    /** An expired lease looks like a handler that idled past the server's timeout, but is no fault of the handler. */
+    private Throwable withoutBlame(Throwable failure) {
+        return claim != null && claim.lease().hasEnded(failure)
+                ? new SQLException(
+                        "The database ended the transaction, because this instance did not respond", "08006", failure)
+                : failure;
     }
 
     private boolean inTransaction(Connection transaction, @Nullable Claim made) throws SQLException {

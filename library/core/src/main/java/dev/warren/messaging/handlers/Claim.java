@@ -4,6 +4,7 @@ import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.InboxInsert;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TableMarkers;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.inbox.Inbox;
 import java.sql.Connection;
@@ -31,7 +32,7 @@ import org.postgresql.PGConnection;
  * @param session the value of {@code application_name} outside the transaction
  * @param marker the value of {@code application_name} while the transaction lasts
  */
-record Claim(Set<UUID> ids, String transactionId, String session, String marker) {
+record Claim(Set<UUID> ids, String transactionId, String session, String marker, TransactionLease lease) {
 
     private static final String SETTING = "application_name";
     /** PostgreSQL truncates the setting to 63 bytes. */
@@ -43,22 +44,25 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
     static Claim insert(Connection transaction, List<Task> tasks, Instant now) throws SQLException {
         String session = applicationName(transaction);
         String marker = marker(session, tasks.getFirst());
+        var lease = TransactionLease.of(transaction);
         boolean one = tasks.size() == 1;
         var rows = Sql.select(
                 transaction,
-                (one ? InboxInsert.ONE : InboxInsert.MANY) + MARK,
+                (one ? InboxInsert.ONE : InboxInsert.MANY) + MARK + lease.column(),
                 row -> Map.entry(row.id("message_id"), row.text("transaction")),
                 now,
                 one ? tasks.getFirst().inboxId() : Sql.array("uuid", tasks, Task::inboxId),
                 marker);
         var ids = rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-        return new Claim(ids, rows.isEmpty() ? "" : rows.getFirst().getValue(), session, marker);
+        return new Claim(ids, rows.isEmpty() ? "" : rows.getFirst().getValue(), session, marker, lease);
     }
 
     /** Commits, begins the next transaction and inserts a row in it, all in one round trip. */
     static Claim afterCommit(Connection connection, Task task, String session, Instant now) throws SQLException {
         String marker = marker(session, task);
-        try (var statements = TableMarkers.prepare(connection, "commit; begin; " + InboxInsert.ONE + MARK)) {
+        var lease = TransactionLease.of(connection);
+        String sql = "commit; begin; " + InboxInsert.ONE + MARK + lease.column();
+        try (var statements = TableMarkers.prepare(connection, sql)) {
             statements.setObject(1, now.atOffset(ZoneOffset.UTC));
             statements.setObject(2, task.inboxId());
             statements.setString(3, marker);
@@ -67,8 +71,8 @@ record Claim(Set<UUID> ids, String transactionId, String session, String marker)
             statements.getMoreResults();
             try (var row = statements.getResultSet()) {
                 return row.next()
-                        ? new Claim(Set.of(task.inboxId()), row.getString("transaction"), session, marker)
-                        : new Claim(Set.of(), "", session, marker);
+                        ? new Claim(Set.of(task.inboxId()), row.getString("transaction"), session, marker, lease)
+                        : new Claim(Set.of(), "", session, marker, lease);
             }
         }
     }

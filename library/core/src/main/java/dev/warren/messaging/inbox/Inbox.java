@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.InboxInsert;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -33,10 +34,15 @@ public class Inbox {
             return Set::of;
         }
         Sql.Reader<UUID> id = row -> row.id("message_id");
+        String lease = TransactionLease.of(transaction).column();
         var inserted = ids.size() == 1
                 ? Sql.deferSelect(
-                        transaction, InboxInsert.ONE, id, now, ids.iterator().next())
-                : Sql.deferSelect(transaction, InboxInsert.MANY, id, now, Sql.ids(ids));
+                        transaction,
+                        InboxInsert.ONE + lease,
+                        id,
+                        now,
+                        ids.iterator().next())
+                : Sql.deferSelect(transaction, InboxInsert.MANY + lease, id, now, Sql.ids(ids));
         return () -> new HashSet<>(inserted.get());
     }
 

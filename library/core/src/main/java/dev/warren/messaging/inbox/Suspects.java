@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -56,6 +57,7 @@ public class Suspects {
 
     /** Records one more attempt; false if there were enough already. */
     public boolean mayBeTried(Connection connection, UUID message, Instant now) throws SQLException {
+        TransactionLease.begin(connection);
         return Sql.select(connection, RECORD, row -> row.number("attempts"), message, now)
                         .getFirst()
                 <= MOST_ATTEMPTS;
@@ -63,6 +65,7 @@ public class Suspects {
 
     /** It was handled or parked, and nobody died of it. */
     public void clear(Connection connection, UUID message) throws SQLException {
+        TransactionLease.begin(connection);
         Sql.update(connection, "delete from /*warren.*/suspects where message_id = ?", message);
     }
 }

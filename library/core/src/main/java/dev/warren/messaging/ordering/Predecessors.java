@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.retention.AgedRows;
@@ -57,7 +58,8 @@ public final class Predecessors {
 
     /** The message as the next about its subject. Blocks while another transaction publishes about the same. */
     public static Message name(Connection transaction, UUID subject, Message message, Instant now) throws SQLException {
-        String before = Sql.select(transaction, LOCK, row -> row.text("predecessors"), subject, now)
+        String lock = LOCK + TransactionLease.of(transaction).column();
+        String before = Sql.select(transaction, lock, row -> row.text("predecessors"), subject, now)
                 .getFirst();
         var last = new Predecessor(message.routingKey(), message.id());
         String after = Stream.concat(read(before).filter(it -> !it.type().equals(last.type())), Stream.of(last))

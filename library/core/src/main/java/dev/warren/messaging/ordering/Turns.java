@@ -9,6 +9,7 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Guests;
 import dev.warren.messaging.database.Pipeline;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
@@ -53,8 +54,10 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     /** Whoever finishes an event and whoever begins to wait for it take turns: neither would see the other. Few locks, in one order. */
     private static final String LOCK = """
-            select pg_advisory_xact_lock(/*warren.*/'held_events'::regclass::oid::int, share)
-            from (select distinct hashtext(id) & 1023 as share from unnest(?::text[]) as id order by 1) as shares""";
+            select pg_advisory_xact_lock(/*warren.*/'held_events'::regclass::oid::int, share)""";
+
+    private static final String SHARES =
+            " from (select distinct hashtext(id) & 1023 as share from unnest(?::text[]) as id order by 1) as shares";
 
     private static final String STANDING = """
             with letters as (
@@ -285,14 +288,20 @@ public record Turns(Participant participant, @Nullable String handler) {
     }
 
     private static void lock(Connection transaction, Collection<?> ids) throws SQLException {
-        Sql.select(transaction, LOCK, row -> true, Sql.array("text", ids, Object::toString));
+        Sql.select(
+                transaction, lockStatement(transaction, false), row -> true, Sql.array("text", ids, Object::toString));
+    }
+
+    private static String lockStatement(Connection transaction, boolean isOne) throws SQLException {
+        String lease = TransactionLease.of(transaction).column();
+        return isOne ? LOCK_ONE + lease : LOCK + lease + SHARES;
     }
 
     private static boolean lockAndFindAwaited(Connection transaction, Collection<?> ids) throws SQLException {
         boolean isOne = ids.size() == 1;
         Object value = isOne ? ids.iterator().next().toString() : Sql.array("text", ids, Object::toString);
         Connection pipelined = new Pipeline(transaction).connection();
-        var unused = Sql.deferSelect(pipelined, isOne ? LOCK_ONE : LOCK, row -> true, value);
+        var unused = Sql.deferSelect(pipelined, lockStatement(transaction, isOne), row -> true, value);
         return !Sql.select(pipelined, isOne ? ONE_AWAITED : ANY_AWAITED, row -> true, value)
                 .isEmpty();
     }

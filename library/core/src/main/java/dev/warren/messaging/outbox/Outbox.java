@@ -11,6 +11,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Sql.Values;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -158,7 +159,9 @@ public class Outbox {
 
     /** Takes one back that is not due yet; whether there was one. */
     public boolean cancel(Connection transaction, UUID id, Instant now) throws SQLException {
-        return Sql.update(transaction, "delete from /*warren.*/outbox where id = ? and said_at > ?", id, now) == 1;
+        String cancel = "delete from /*warren.*/outbox where id = ? and said_at > ? returning id"
+                + TransactionLease.of(transaction).column();
+        return !Sql.select(transaction, cancel, row -> true, id, now).isEmpty();
     }
 
     private static void insert(Connection transaction, String sql, Message message, Instant now) throws SQLException {
@@ -184,6 +187,7 @@ public class Outbox {
 
     public void delete(Connection transaction, Collection<UUID> confirmed) throws SQLException {
         if (!confirmed.isEmpty()) {
+            TransactionLease.begin(transaction);
             Sql.defer(transaction, "delete from /*warren.*/outbox where id = any(?)", Sql.ids(confirmed));
         }
     }
@@ -195,8 +199,9 @@ public class Outbox {
      */
     public List<Message> claim(Connection transaction, Instant now, Duration age, int limit, long large)
             throws SQLException {
+        String claim = CLAIM + TransactionLease.of(transaction).column();
         return Sql.selectBytes(
-                transaction, CLAIM, 0, row -> claimed(row, now), lowestClaim(), now.minus(age), limit, large, now);
+                transaction, claim, 0, row -> claimed(row, now), lowestClaim(), now.minus(age), limit, large, now);
     }
 
     /** Sets the claim of each row to its delay from now, rounded up to seconds. */
@@ -204,6 +209,7 @@ public class Outbox {
         var bySeconds = delays.entrySet().stream()
                 .collect(groupingBy(
                         it -> Math.ceilDiv(it.getValue().toMillis(), 1000), mapping(Map.Entry::getKey, toList())));
+        TransactionLease.begin(transaction);
         for (var rows : bySeconds.entrySet()) {
             Sql.defer(transaction, POSTPONE, now.plusSeconds(rows.getKey()), Sql.ids(rows.getValue()));
         }
@@ -212,7 +218,8 @@ public class Outbox {
     /** Deletes a row and returns its whole message. Returns empty if another instance was first. */
     public Optional<Message> remove(Connection transaction, UUID id) throws SQLException {
         String remove =
-                "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body";
+                "delete from /*warren.*/outbox where id = ? returning id, exchange, routing_key, properties, body"
+                        + TransactionLease.of(transaction).column();
         return Sql.selectBytes(transaction, remove, 0, row -> message(row, properties(row)), id).stream()
                 .findFirst();
     }
@@ -254,6 +261,9 @@ public class Outbox {
                         limit)
                 .getFirst();
     }
+
+    /** Makes the unsent messages due that were stored or claimed before the clock was set back. */
+    protected void correctFutureClaims(Connection transaction, Instant now) throws SQLException {}
 
     /** Rows with an earlier claim are neither counted nor claimed. */
     protected Instant lowestClaim() {

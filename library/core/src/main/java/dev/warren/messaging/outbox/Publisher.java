@@ -9,6 +9,7 @@ import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.ApplicationHeaders;
 import dev.warren.messaging.events.EventMessages;
@@ -167,6 +168,9 @@ public final class Publisher {
     private void store(Connection transaction, Message message, PublishedEvent event, @Nullable Cause cause)
             throws SQLException {
         var erased = messages.erased(message.properties().getType(), event.event());
+        if (erased.isPresent()) {
+            TransactionLease.begin(transaction);
+        }
         new Erasures(contract.privacy())
                 .erase(schema.on(transaction), erased.stream().toList(), event.at());
         TransactionEvents report = reported.get(Schema.unwrap(transaction));

@@ -3,6 +3,7 @@ package dev.warren.messaging.outbox;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -18,9 +19,9 @@ public class Publishing {
 
     /** Until when it went well; locks the row. */
     public Instant lastAt(Connection transaction) throws SQLException {
-        return Sql.select(
-                        transaction, "select last_at from /*warren.*/publishing for update", row -> row.time("last_at"))
-                .getFirst();
+        String lock =
+                "select last_at" + TransactionLease.of(transaction).column() + " from /*warren.*/publishing for update";
+        return Sql.select(transaction, lock, row -> row.time("last_at")).getFirst();
     }
 
     /** It goes well now. */

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -48,7 +49,9 @@ final class RepeatRows {
     static List<Pending> lock(Connection transaction, String service, Instant now) throws SQLException {
         // With a stricter level, the rows that the previous holder of the lock has committed would be invisible.
         Sql.update(transaction, "set transaction isolation level read committed");
-        Sql.select(transaction, "select pg_advisory_xact_lock(hashtext(?))", row -> true, "warren repeats " + service);
+        String lock = "select pg_advisory_xact_lock(hashtext(?))"
+                + TransactionLease.of(transaction).column();
+        Sql.select(transaction, lock, row -> true, "warren repeats " + service);
         return Sql.select(transaction, SELECT, row -> read(row, service), now).stream()
                 .flatMap(Optional::stream)
                 .toList();
