@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Step;
+import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Subjects;
 import dev.warren.messaging.ordering.HeldEventSweep;
 import java.sql.SQLException;
@@ -76,6 +78,31 @@ class HeldEventsIT {
 
     private static List<String> steps(int from, int to) {
         return IntStream.rangeClosed(from, to).mapToObj(i -> "step " + i).toList();
+    }
+
+    @Test
+    void a_restored_publisher_repeats_no_effect_and_its_new_events_are_not_held() throws Exception {
+        Warren warren = workshop.start(service());
+        warren.transact(it -> {
+            warren.publish(it, new Step("chair", 1));
+            Sql.update(it, "create table outbox_backup as select * from outbox");
+            return Sql.update(it, "create table subjects_backup as select * from ordered_subjects");
+        });
+        workshop.publish(new Step("chair", 2), new Step("chair", 3));
+        await().until(() -> workshop.done().equals(steps(1, 3))
+                && workshop.texts("select id from outbox").isEmpty());
+
+        workshop.execute("""
+                delete from ordered_subjects;
+                insert into ordered_subjects select * from subjects_backup;
+                insert into outbox select * from outbox_backup""");
+        workshop.publish(new Step("chair", 4), new Step("chair", 5));
+
+        await().until(() -> workshop.texts("select id from outbox").isEmpty());
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.done()).isEqualTo(steps(1, 5));
+        assertThat(held()).isZero();
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
     @Test

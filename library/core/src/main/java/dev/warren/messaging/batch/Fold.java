@@ -78,6 +78,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
 
     private final Set<UUID> handled = new HashSet<>();
 
+    /** The inbox ids of the events whose decision changed and published nothing. */
+    final Set<UUID> ignored = new HashSet<>();
+
     /** What became of each event, to be settled after the commit. */
     final List<Map.Entry<IncomingEvent, Outcome>> settlements = new ArrayList<>();
 
@@ -121,8 +124,14 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     // Without the effect its state would wait for it, and ask again by its deadline.
                     settle(arrival, Outcome.Done.REPLAY_IGNORED);
                 }
-                case Decided<S, F> decided -> become(key, decided, arrival);
-                case Ignored<S, F> ignored -> {
+                case Decided<S, F> decided -> {
+                    become(key, decided, arrival);
+                    if (decided.published().isEmpty() && Objects.equals(decided.state(), state)) {
+                        markIgnored(arrival);
+                    }
+                }
+                case Ignored<S, F> nothing -> {
+                    markIgnored(arrival);
                     received(key, arrival);
                     outcomes.add(new Result<>(arrival, state, null, List.of()));
                     settle(arrival, Outcome.Done.HANDLED);
@@ -138,6 +147,12 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         } catch (StackOverflowError | LinkageError | AssertionError e) {
             // The input's fault like any exception: it must not stop the one thread that decides.
             failed(arrival, new IllegalStateException(e));
+        }
+    }
+
+    private void markIgnored(Arrival<I, S> arrival) {
+        if (arrival instanceof Arrival.Event<I, S> event) {
+            ignored.add(event.inboxId());
         }
     }
 

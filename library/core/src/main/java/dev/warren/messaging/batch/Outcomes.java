@@ -19,6 +19,7 @@ final class Outcomes<I, S> {
     private static final AttributeKey<List<String>> SAID = AttributeKey.stringArrayKey("warren.said");
 
     private final Executor threads;
+    private final ReusedSequences sequences = new ReusedSequences();
     final MessageMeters meters;
 
     Outcomes(MessageMeters meters, Executor threads) {
@@ -35,6 +36,9 @@ final class Outcomes<I, S> {
         for (var outcome : fold.outcomes) {
             log(outcome);
             trace(outcome);
+            if (outcome.failure() == null && outcome.arrival() instanceof Arrival.Event<I, S> event) {
+                sequences.handled(event.incoming(), fold.ignored.contains(event.inboxId()));
+            }
         }
     }
 

@@ -100,6 +100,17 @@ class FoldTest {
         return new Arrival.Event<>(new IncomingEvent(null, delivery, heard, heard.id(), aStep(), null), input);
     }
 
+    @Test
+    void it_knows_the_events_that_changed_nothing() {
+        var fold = fold(Map.of("a", "x"));
+        var ignored = (Arrival.Event<Append, String>) event("a", "ignored");
+        var same = (Arrival.Event<Append, String>) event("a", "same");
+
+        List.of(ignored, same, event("a", "new"), event("a", "poison")).forEach(fold::add);
+
+        assertThat(fold.ignored).containsExactlyInAnyOrder(ignored.inboxId(), same.inboxId());
+    }
+
     private static List<Failure> failures(Fold<?, ?, ?, ?> fold) {
         return fold.settlements.stream()
                 .map(Map.Entry::getValue)
