@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +33,8 @@ final class DeadlineWatch<S, I> {
 
     /** Gives the replies that have waited a head start, and makes even the shortest pause count as an outage. */
     private static final Duration HELD_AFTER_PAUSE = SHORTEST_OUTAGE.plusSeconds(1);
+
+    private static final Duration REPORTED_STEP = Duration.ofMinutes(1);
 
     private static final int MOST_OVERDUE_COUNTED = 1000;
 
@@ -229,7 +230,8 @@ final class DeadlineWatch<S, I> {
 
     /** {@link States#due} does not return times, so this halves the known age until a deadline is at least that old. */
     private Instant oldestDue(Connection transaction, Instant now) throws SQLException {
-        Duration age = Duration.between(Objects.requireNonNullElse(dueSince, now), now);
+        Instant known = dueSince;
+        Duration age = known == null || known.isAfter(now) ? Duration.ZERO : Duration.between(known, now);
         while (age.compareTo(NEAR) > 0
                 && states.due(transaction, now.minus(age), 1).isEmpty()) {
             age = age.dividedBy(2);
@@ -247,7 +249,17 @@ final class DeadlineWatch<S, I> {
             log.info("The service could not publish for {}, so its open deadlines are extended by that duration", gap);
             states.postpone(transaction, gap);
         }
-        if (gap.isPositive() || gap.negated().compareTo(SHORTEST_OUTAGE) > 0) {
+        boolean isSetBack = gap.negated().compareTo(SHORTEST_OUTAGE) > 0;
+        // This also notices a step while no instance ran. The deadlines are not moved back, because they would expire
+        // early on an instance that has not seen the step yet. A smaller gap can be a wait for the row.
+        if (gap.negated().compareTo(REPORTED_STEP) > 0) {
+            log.warn(
+                    "CLOCK_SET_BACK: deadlines were last checked at {}, and it is now {}. The open ones keep their"
+                            + " times, so they can be late by that much. Check those that cannot wait",
+                    now.minus(gap),
+                    now);
+        }
+        if (gap.isPositive() || isSetBack) {
             database.publishing().at(transaction, now);
         }
         return gap;

@@ -36,7 +36,9 @@ final class Deadlines<I, S> {
     }
 
     List<Arrival<I, S>> find(Connection connection, Instant now, int limit) throws SQLException {
-        passedOver.values().removeIf(until -> !until.isAfter(now));
+        // A time beyond that is from before the clock was set back.
+        Instant latest = now.plus(PASSED_OVER.multipliedBy(2));
+        passedOver.values().removeIf(until -> !until.isAfter(now) || until.isAfter(latest));
         var found = states.due(connection, now, limit + passedOver.size()).stream()
                 .filter(input -> !passedOver.containsKey(input))
                 .limit(limit)

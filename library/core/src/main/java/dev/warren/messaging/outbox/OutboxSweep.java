@@ -9,6 +9,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.outbox.Outbox.Backlog;
+import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -66,6 +67,10 @@ public final class OutboxSweep {
     private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private int busyRounds;
+    private Instant lastRound = Instant.MIN;
+
+    /** At the start as well, because the clock may have been set back while no instance ran. */
+    private boolean mayHaveFutureClaims = true;
 
     /** Whether confirms arrive all the time, and so slowly that each poll can delete their rows. */
     private volatile boolean isSteady;
@@ -208,6 +213,11 @@ public final class OutboxSweep {
 
     /** Does what is due. A failure is reported, and the work is repeated a second later. */
     public void runOnce(Instant now) {
+        if (now.plus(DatabaseClock.TOLERATED).isBefore(lastRound)) {
+            mayHaveFutureClaims = true;
+            polls.hurry();
+        }
+        lastRound = now;
         boolean wasPublishing = publishing;
         publishing = outgoing.isPublishing();
         if (publishing && !wasPublishing) {
@@ -282,6 +292,9 @@ public final class OutboxSweep {
         moreWaits = false;
         int room = publishing ? Math.min(outgoing.room(), claimLimit) : 0;
         List<Message> claimed = transact(transaction -> {
+            if (mayHaveFutureClaims) {
+                outbox.correctFutureClaims(transaction, now);
+            }
             if (measures) {
                 boolean wasQuiet = polls.begin();
                 backlog = outbox.backlog(transaction, settings.capacity());
@@ -293,6 +306,7 @@ public final class OutboxSweep {
                     ? List.of()
                     : outbox.claim(transaction, now, settings.claimAge(), room, outgoing.roomForLarge());
         });
+        mayHaveFutureClaims = false;
         problems.ended("failure", "The sweep of the outbox works again");
         claimLimit = Math.min(MOST_CLAIMED, claimLimit + 1 + claimLimit / 8);
         // Large ones are claimed as others have left, so there may be more of them.

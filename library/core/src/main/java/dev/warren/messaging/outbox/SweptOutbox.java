@@ -1,5 +1,7 @@
 package dev.warren.messaging.outbox;
 
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,6 +30,16 @@ public final class SweptOutbox extends Outbox {
     /** For the time between an insert and its commit. */
     private static final Duration MARGIN = Duration.ofSeconds(5);
 
+    /**
+     * A refused message or a retry with a timer is claimed up to a minute ahead. A delayed event is left alone: its
+     * claim is earlier than its time.
+     */
+    private static final String CORRECT = """
+            update /*warren.*/outbox set said_at = least(said_at, ?), claimed_at = ? where id = any (array(
+                select id from /*warren.*/outbox
+                where claimed_at > ?::timestamptz + interval '70 seconds' and claimed_at >= said_at
+                for update skip locked))""";
+
     private final InstantSource clock;
     private final Duration claimAge;
     private volatile Instant nextFullScan = Instant.MIN;
@@ -52,6 +64,12 @@ public final class SweptOutbox extends Outbox {
             nextFullScan = began.plus(Collections.min(List.of(took.multipliedBy(SHARE), LONGEST_BETWEEN_FULL_SCANS)));
         }
         return backlog;
+    }
+
+    @Override
+    protected void correctFutureClaims(Connection transaction, Instant now) throws SQLException {
+        TransactionLease.begin(transaction);
+        Sql.defer(transaction, CORRECT, now, now, now);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import dev.warren.messaging.recurring.RepeatRows.Pending;
+import dev.warren.messaging.time.DatabaseClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,12 +63,16 @@ final class RepeatPlanner {
         this.start = start;
     }
 
+    Instant start() {
+        return start;
+    }
+
     /** Plans the changes. Rows that are due are never changed, because the sweep may have claimed them. */
     Plan plan(List<Pending> rows, Instant now) {
         var unmatched = new ArrayList<>(rows);
         unmatched.removeIf(row -> !row.due().isAfter(now));
         List<Next> expected = expected(now);
-        Map<Integer, Pending> matches = match(expected, unmatched);
+        Map<Integer, Pending> matches = match(expected, unmatched, now);
 
         var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         unmatched.stream().filter(row -> isObsolete(row, now)).forEach(plan.deletes()::add);
@@ -84,7 +89,7 @@ final class RepeatPlanner {
                     plan.inserts().add(new Insert(newId(next, taken), next));
                 }
                 plan.upcoming().add(next);
-            } else if (isFromOlderInstance(row)) {
+            } else if (isFromOlderInstance(row, now)) {
                 Schedule schedule = repeats.get(next.position()).schedule();
                 Next moved = at(next, starting ? schedule.takeOver(row.due(), now) : schedule.correct(row.due(), now));
                 plan.deletes().add(row);
@@ -139,7 +144,7 @@ final class RepeatPlanner {
      * Finds the row of each recurring event, by position, and removes it from {@code rows}. The time counts before a
      * generated name, because the numbers shift when a release reorders or removes unnamed events of one type.
      */
-    private Map<Integer, Pending> match(List<Next> expected, List<Pending> rows) {
+    private Map<Integer, Pending> match(List<Next> expected, List<Pending> rows, Instant now) {
         BiPredicate<Next, Pending> sameName = (next, row) -> next.name().equals(row.name());
         BiPredicate<Next, Pending> sameType = (next, row) -> mayBelongTo(row, next);
         BiPredicate<Next, Pending> sameTime = (next, row) -> isDueAt(row, next);
@@ -152,7 +157,7 @@ final class RepeatPlanner {
                 for (Next next : expected) {
                     if (!matches.containsKey(next.position())) {
                         rows.stream()
-                                .filter(row -> isFromOlderInstance(row) == older && rule.test(next, row))
+                                .filter(row -> isFromOlderInstance(row, now) == older && rule.test(next, row))
                                 .findFirst()
                                 .ifPresent(row -> matches.put(next.position(), row));
                         rows.remove(matches.get(next.position()));
@@ -175,13 +180,14 @@ final class RepeatPlanner {
         return row.due().equals(next.due().truncatedTo(MILLIS));
     }
 
-    private boolean isFromOlderInstance(Pending row) {
-        return row.instanceStart().isBefore(start);
+    /** An instance that seems to start in the future started before the clock was set back. */
+    private boolean isFromOlderInstance(Pending row, Instant now) {
+        return row.instanceStart().isBefore(start) || row.instanceStart().isAfter(now.plus(DatabaseClock.TOLERATED));
     }
 
     /** An imminent row with a name may have been stored again by a running instance that still declares the event. */
     private boolean isObsolete(Pending row, Instant now) {
-        return isFromOlderInstance(row) && (starting || row.name() == null || !isImminent(row.due(), now));
+        return isFromOlderInstance(row, now) && (starting || row.name() == null || !isImminent(row.due(), now));
     }
 
     private static boolean isImminent(Instant due, Instant now) {

@@ -5,6 +5,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.recurring.RepeatPlanner.Plan;
+import dev.warren.messaging.time.DatabaseClock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -41,7 +42,8 @@ public final class Repeats implements AutoCloseable {
                 throws SQLException;
     }
 
-    private record Checked(Plan plan, Instant at) {}
+    /** @param nanos the value of {@link System#nanoTime} at that time */
+    private record Checked(RepeatPlanner planner, Plan plan, Instant at, long nanos) {}
 
     private final ProblemLog problems = new ProblemLog(log);
     private final String service;
@@ -73,13 +75,11 @@ public final class Repeats implements AutoCloseable {
 
     /** Stores the first occurrences before it returns, so that a mistake is reported to the caller. */
     public void start() throws SQLException {
-        Instant start = clock.instant();
-        var planner = new RepeatPlanner(service, repeats, types, start);
         try {
-            Checked first = check(planner, start);
+            Checked first = check(null);
             // If the last recurring event was removed, an instance of the previous release may store it again.
             if (!repeats.isEmpty() || !first.plan().deletes().isEmpty()) {
-                Thread checker = Waits.thread("repeats", () -> run(planner, start, first));
+                Thread checker = Waits.thread("repeats", () -> run(first));
                 thread = checker;
                 checker.start();
             }
@@ -94,11 +94,21 @@ public final class Repeats implements AutoCloseable {
         }
     }
 
-    private void run(RepeatPlanner planner, Instant start, Checked first) throws InterruptedException {
+    /** After the clock was set back, the pending occurrences are too far ahead, and are taken over as at a start. */
+    private RepeatPlanner plannerAfter(@Nullable Checked last, Instant now, long nanos) {
+        return last == null
+                        || now.plus(DatabaseClock.TOLERATED).isBefore(last.at().plusNanos(nanos - last.nanos()))
+                ? new RepeatPlanner(service, repeats, types, now)
+                : last.planner();
+    }
+
+    private void run(Checked first) throws InterruptedException {
+        Checked last = first;
         Duration wait = untilNextCheck(first);
         while (!Waits.happens(closing, wait)) {
             try {
-                wait = untilNextCheck(check(planner, start));
+                last = check(last);
+                wait = untilNextCheck(last);
                 problems.ended("check", "Recurring events are stored again");
             } catch (SQLException | RuntimeException e) {
                 problems.occurred(
@@ -125,16 +135,18 @@ public final class Repeats implements AutoCloseable {
                 : List.of(new Unfinished(Unfinished.Kind.DUE, late, "recurring events have not been scheduled"));
     }
 
-    private Checked check(RepeatPlanner planner, Instant start) throws SQLException {
+    private Checked check(@Nullable Checked last) throws SQLException {
         Checked checked = Sql.transact(database, transaction -> {
             var rows = RepeatRows.lock(transaction, service, clock.instant());
             // Read after the lock: a row may have become due, and been claimed, while this instance waited.
             Instant now = clock.instant();
+            long nanos = System.nanoTime();
+            RepeatPlanner planner = plannerAfter(last, now, nanos);
             Plan plan = planner.plan(rows, now);
-            apply(transaction, plan, start);
-            return new Checked(plan, now);
+            apply(transaction, plan, planner.start());
+            return new Checked(planner, plan, now, nanos);
         });
-        planner.committed(checked.plan());
+        checked.planner().committed(checked.plan());
         for (var row : checked.plan().deletes()) {
             if (checked.plan().inserts().stream().noneMatch(it -> it.id().equals(row.id()))) {
                 log.info(

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -37,10 +38,17 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** People's clocks are off by less; tokens and certificates bear as much. */
-    private static final Duration TOLERATED = Duration.ofSeconds(5);
+    public static final Duration TOLERATED = Duration.ofSeconds(5);
 
-    /** What time it was when the machine's counter stood there. */
-    private record Reading(Instant time, long nanos) {
+    /** The database's clock went from one time to an earlier one. */
+    private record SetBack(Instant from, Instant to) {}
+
+    /**
+     * What time it was when the machine's counter stood there.
+     *
+     * @param error by how much the time may be wrong
+     */
+    private record Reading(Instant time, long nanos, Duration error) {
 
         Instant at(long later) {
             return time.plusNanos(later - nanos);
@@ -51,6 +59,7 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private volatile @Nullable Reading reading;
     private volatile Duration ahead = Duration.ZERO;
+    private volatile @Nullable SetBack setBack;
 
     public DatabaseClock(Clock machine) {
         this.machine = machine;
@@ -101,14 +110,22 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
      */
     void learn(Instant told, long asked, long heard) {
         Reading known = reading;
+        if (known != null && told.plus(TOLERATED).plus(known.error()).isBefore(known.at(asked))) {
+            SetBack earlier = setBack;
+            Instant from = known.at(asked);
+            var step = new SetBack(earlier != null && earlier.from().isAfter(from) ? earlier.from() : from, told);
+            setBack = step;
+            log.warn("{}", describe(step));
+        }
         if (known == null || known.at(asked).isAfter(told) || known.at(heard).isBefore(told)) {
-            known = new Reading(told, asked + (heard - asked) / 2);
+            long half = (heard - asked) / 2;
+            known = new Reading(told, asked + half, Duration.ofNanos(half));
             reading = known;
         }
         boolean wasRight = isRight();
         ahead = Duration.between(known.at(heard), machine.instant());
         if (wasRight && !isRight()) {
-            log.warn("The clock of this machine is {}", trouble());
+            log.warn("The clock of this machine is {}", describeMachine());
         } else if (!wasRight && isRight()) {
             log.info("The clock of this machine agrees with the database clock again");
         }
@@ -118,12 +135,28 @@ public final class DatabaseClock extends Clock implements AutoCloseable {
         return ahead.abs().compareTo(TOLERATED) <= 0;
     }
 
-    /** What is wrong with the clock of this machine, in words, or null. */
+    /**
+     * Returns what is wrong with the clocks, or null. A step back of the database's clock is reported until the clock
+     * has reached its former time.
+     */
     public @Nullable String trouble() {
-        return isRight()
-                ? null
-                : "%s s %s the database clock, which Warren uses instead; synchronize this machine with NTP"
-                        .formatted(ahead.abs().plusMillis(500).toSeconds(), ahead.isNegative() ? "behind" : "ahead of");
+        SetBack step = setBack;
+        if (step != null && instant().isBefore(step.from())) {
+            return describe(step) + (isRight() ? "" : ". This machine is " + describeMachine());
+        }
+        return isRight() ? null : describeMachine();
+    }
+
+    private String describeMachine() {
+        return "%s s %s the database clock, which Warren uses instead; synchronize this machine with NTP"
+                .formatted(ahead.abs().plusMillis(500).toSeconds(), ahead.isNegative() ? "behind" : "ahead of");
+    }
+
+    private static String describe(SetBack step) {
+        return ("CLOCK_SET_BACK: the database clock was set back from %s to %s. Stored deadlines, delayed events and"
+                        + " retries keep their times, so they can be late by that much. Check those that cannot wait")
+                .formatted(
+                        step.from().truncatedTo(ChronoUnit.SECONDS), step.to().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Whether this is the time of the database by now. */

@@ -60,6 +60,13 @@ class DeadlinesTest {
         assertThat(found(NOW.plusSeconds(60))).containsExactly("a", "b");
     }
 
+    @Test
+    void one_that_failed_is_not_passed_over_for_as_long_as_the_clock_was_set_back() throws Exception {
+        deadlines.passOver("a", NOW);
+
+        assertThat(found(NOW.minusSeconds(3600))).containsExactly("a", "b");
+    }
+
     private List<String> found(Instant now) throws SQLException {
         return deadlines.find(null, now, 2).stream().map(Arrival::input).toList();
     }

@@ -227,6 +227,30 @@ class RepeatPlannerTest {
     }
 
     @Test
+    void an_occurrence_from_before_the_clock_was_set_back_is_taken_over() {
+        now = MIDNIGHT.plus(400, DAYS);
+        stop(start(milk("06:00")));
+        now = MIDNIGHT;
+        start(milk("06:00"));
+        until(48);
+
+        assertThat(published).containsExactly("milk 1T06:00", "milk 2T06:00");
+        assertThat(outbox).hasSize(1);
+    }
+
+    @Test
+    void a_small_step_back_does_not_repeat_the_occurrence_that_it_crosses() {
+        var before = start(milk("06:00"));
+        until(6);
+        stop(before);
+        now = now.minusSeconds(600);
+        start(milk("06:00"));
+        until(48);
+
+        assertThat(published).containsExactly("milk 1T06:00", "milk 2T06:00");
+    }
+
+    @Test
     void one_missed_occurrence_is_made_up_for() {
         stop(start(milk("06:00")));
         until(60);

@@ -81,6 +81,28 @@ class DatabaseClockTest {
         assertTimeIs(TRUE_TIME.plusSeconds(3600));
     }
 
+    @Test
+    void a_database_clock_that_is_set_back_is_reported_until_it_reaches_its_former_time() {
+        hear(TRUE_TIME.plusSeconds(7200), Duration.ZERO);
+
+        hear(TRUE_TIME, Duration.ZERO);
+        assertThat(clock.trouble())
+                .startsWith("CLOCK_SET_BACK")
+                .contains("from 2026-03-29T02:59:30Z to 2026-03-29T00:59:30Z");
+
+        machine = TRUE_TIME.plusSeconds(7201);
+        hear(machine, Duration.ZERO);
+        assertThat(clock.trouble()).isNull();
+    }
+
+    @Test
+    void the_correction_of_a_slow_first_answer_is_no_step_back() {
+        hear(TRUE_TIME, Duration.ofSeconds(40));
+        hear(TRUE_TIME, Duration.ZERO);
+
+        assertThat(clock.trouble()).isNull();
+    }
+
     /** The database says a time, and its answer has taken so long. */
     private void hear(Instant told, Duration taken) {
         clock.learn(told, start - taken.toNanos(), start);
