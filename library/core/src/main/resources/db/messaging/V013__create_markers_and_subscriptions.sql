@@ -18,6 +18,8 @@ create table warren_markers (
     gap_noticed_at  timestamptz,
     -- Whether the missing events may have been handled before.
     gap_undone      boolean not null default false,
+    -- The new broker that has the missing events. During a rolling move, other instances still use the old one.
+    gap_broker      uuid,
     gap_approved_by text,
     -- The journal offset up to which the missing events are delivered.
     gap_offset      bigint not null default -1

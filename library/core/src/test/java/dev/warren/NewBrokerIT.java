@@ -74,6 +74,26 @@ class NewBrokerIT {
     }
 
     @Test
+    void an_instance_that_still_uses_the_old_broker_leaves_the_gap_to_those_on_the_new_one() throws Exception {
+        Warren old = warehouse.start(warehouse.stock());
+        warehouse.awaitExchanges(2);
+        warehouse.moveToNewBroker();
+        warehouse.publish(new Arrived("early"));
+
+        Warren moved = warehouse.start(warehouse.stock().set("messaging.recovery.deliver-missed", false));
+        awaitGap(old, Cause.NEW_BROKER);
+        // As if the old instance had seen its queues empty for more than an hour after the event.
+        warehouse.execute("update warren_markers set complete_until = now() + interval '1 minute'");
+        warehouse.awaitExchanges(8);
+
+        Gap gap = awaitGap(moved, Cause.NEW_BROKER);
+        assertThat(gap.missing()).isOne();
+        old.recovery().recover(gap.id(), "alice");
+        warehouse.awaitNoGap(moved);
+        assertThat(warehouse.done()).containsExactly("early");
+    }
+
+    @Test
     void a_decider_waits_for_an_operator_if_the_setting_says_so_and_a_purged_queue_can_be_compared() throws Exception {
         Warren before = startDecider();
         warehouse.awaitExchanges(1);

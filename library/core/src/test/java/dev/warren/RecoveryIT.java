@@ -11,12 +11,15 @@ import dev.warren.Warehouse.Moved;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.saga.Trips;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,7 +68,13 @@ class RecoveryIT {
         Warren before = warehouse.start(stock.get());
         warehouse.publish(new Arrived("kept"), new Arrived("discarded"), new Arrived("parked"));
         before.awaitIdle(Await.LIMIT);
-        warehouse.execute("update dead_letters set status = 'DISCARDED' where convert_from(body, 'UTF8') ~ 'discarded'");
+        UUID letter = UUID.fromString(warehouse
+                .texts("select id from dead_letters where convert_from(body, 'UTF8') ~ 'discarded'")
+                .getFirst());
+        var otherId = Optional.of(UUID.randomUUID().toString());
+        before.deadLetters()
+                .edit(letter, new Edit(1, Optional.empty(), otherId, Optional.empty(), Optional.empty(), Map.of()), "bob");
+        before.deadLetters().discard(letter, "a test order", "bob");
         warehouse.awaitExchanges(1);
         var backup = TableBackup.of(warehouse.database);
         warehouse.publish(pallets("undone", 3));

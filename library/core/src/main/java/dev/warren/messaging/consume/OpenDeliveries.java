@@ -107,6 +107,7 @@ public final class OpenDeliveries implements MetricsCollector {
         // Like the heartbeats, the marker is no work of the service.
         if (!autoAck && !MARKER_QUEUE.matcher(Subscription.queueOf(consumerTag)).matches()) {
             channels.keySet().removeIf(it -> !it.isOpen());
+            boolean isNew = !channels.containsKey(channel);
             channels.computeIfAbsent(
                             channel,
                             it -> new Consumers(
@@ -115,6 +116,10 @@ public final class OpenDeliveries implements MetricsCollector {
                                     new ConcurrentSkipListSet<>()))
                     .acknowledging()
                     .add(consumerTag);
+            // The client does not call closeChannel, and a reader of the journal ends with open deliveries.
+            if (isNew) {
+                channel.addShutdownListener(cause -> notifyWaiters());
+            }
         }
         next.basicConsume(channel, consumerTag, autoAck);
     }

@@ -125,7 +125,9 @@ final class Comparison {
     private Instant start() {
         Instant earliest = since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
         Instant relevant = Collections.max(List.of(earliest, ignoredUntil())).minus(MarkerTable.MARGIN);
-        return Collections.max(List.of(row.completeUntil(), relevant));
+        // The queues on the old broker say nothing about the journal of the new one.
+        boolean isNewJournal = row.gap() != null && row.gap().broker() != null;
+        return Collections.max(List.of(isNewJournal ? Instant.EPOCH : row.completeUntil(), relevant));
     }
 
     private Instant ignoredUntil() {

@@ -140,8 +140,8 @@ public final class GapWatch {
     private void observe(@Nullable MarkerRow row) {
         var before = gap;
         var open = row == null ? null : row.gap();
-        if (open == null || before == null || !open.id().equals(before.id())) {
-            resolver = open == null ? null : new GapResolver(context, open.id());
+        if (open == null || before == null || resolver == null || !open.id().equals(before.id()) || !canResolve(open)) {
+            resolver = open == null || !canResolve(open) ? null : new GapResolver(context, open.id());
         }
         gap = open;
         if (open == null) {
@@ -162,6 +162,11 @@ public final class GapWatch {
                             ? "Messages that only the old broker has cannot be recovered from this one"
                             : "Unless the gap closes, recover or dismiss it in the console or with Warren.recovery()");
         }
+    }
+
+    boolean canResolve(MarkerRow.OpenGap open) {
+        MarkerExchange markers = exchange;
+        return markers != null && markers.canResolve(open);
     }
 
     private void failed(Exception e, boolean hasLasted) {
@@ -198,7 +203,7 @@ public final class GapWatch {
             health.put(
                     "gap",
                     report().map(Gap::toString)
-                            .orElse("%s: %s. The journal is being compared".formatted(cause, cause.description())));
+                            .orElse("%s: %s. This instance has not compared the journal".formatted(cause, cause.description())));
         }
         Optional.ofNullable(problem).ifPresent(it -> health.put("recovery", it));
     }

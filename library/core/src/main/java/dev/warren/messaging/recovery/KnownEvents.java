@@ -24,11 +24,13 @@ final class KnownEvents {
     private static final String RETRIES =
             "select id, properties from /*warren.*/outbox where exchange = ? and id > ? order by id limit 1000";
 
-    /** An erasure deletes a dead letter, and leaves only its entry in the audit log. */
+    /** Only the audit log has the id of a dead letter that was erased, or that an operator gave another id. */
     private static final String LETTERS = """
             select message_id, handler from /*warren.*/dead_letters where message_id = any(?)
             union all
-            select message_id, null from /*warren.*/dead_letter_audit where action = 'ERASED' and message_id = any(?)""";
+            select audit.message_id, handler
+            from /*warren.*/dead_letter_audit as audit left join /*warren.*/dead_letters as letter on letter.id = dead_letter_id
+            where action in ('ERASED', 'EDITED') and audit.message_id = any(?)""";
 
     private record Letter(String messageId, @Nullable String handler) {}
 

@@ -11,10 +11,11 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The broker's half of the marker.
  *
+ * @param broker the same in all markers since the broker has had one
  * @param consumed what the service consumes, for tools that can reach only the broker
  */
 @ApiStatus.Internal
-public record Marker(UUID id, List<Consumed> consumed) {
+public record Marker(UUID id, UUID broker, List<Consumed> consumed) {
 
     public record Consumed(String queue, String type, Instant since) {}
 
@@ -28,6 +29,7 @@ public record Marker(UUID id, List<Consumed> consumed) {
     static Marker of(Delivery delivery) {
         return new Marker(
                 UUID.fromString(delivery.properties().getMessageId()),
+                UUID.fromString(delivery.properties().getCorrelationId()),
                 new String(delivery.body(), StandardCharsets.UTF_8)
                         .lines()
                         .map(line -> line.split("\t", -1))

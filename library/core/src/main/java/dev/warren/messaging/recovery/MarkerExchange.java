@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ final class MarkerExchange {
     private boolean isDeclared;
     private boolean isNewBroker;
     private @Nullable UUID ownMarker;
+    private volatile @Nullable UUID brokerId;
 
     private record Result(Marker marker, MarkerRow row) {}
 
@@ -66,13 +69,10 @@ final class MarkerExchange {
         try (var queue = MarkerQueue.open(broker, service)) {
             var witnessed = new QueueWitnesses(broker, service);
             Set<String> watched = witnessed.find(context.queues());
-            UUID found = queue.marker().map(Marker::id).orElse(null);
+            Marker found = queue.marker().orElse(null);
             Result result = record(found, watched, isDrained());
-            // An instance without handlers keeps what the others have written about theirs.
-            queue.replace(queue.marker()
-                    .filter(it -> context.subscribers().isEmpty())
-                    .map(it -> new Marker(result.marker().id(), it.consumed()))
-                    .orElse(result.marker()));
+            queue.replace(result.marker());
+            brokerId = result.marker().broker();
             if (createWitnesses(witnessed, watched) || found == null) {
                 // From now on, their absence means that the broker has lost them.
                 Sql.transact(context.database(), transaction -> {
@@ -96,31 +96,53 @@ final class MarkerExchange {
         }
     }
 
-    private Result record(@Nullable UUID found, Set<String> watched, boolean isDrained) throws SQLException {
+    private Result record(@Nullable Marker found, Set<String> watched, boolean isDrained) throws SQLException {
         UUID next = UUID.randomUUID();
+        UUID onBroker = found == null ? null : found.id();
         MarkerTable table = context.table();
         Result result = Sql.transact(context.database(), transaction -> {
             MarkerRow row = table.lock(transaction);
             var stored = Subscriptions.read(transaction, service);
             var seen = new MarkerRow.Observation(
-                    found, ownMarker, isNewBroker, stored.hasLost(context.queues(), watched));
+                    onBroker, ownMarker, isNewBroker, stored.hasLost(context.queues(), watched));
             var finding = row.diagnose(seen, context.service());
+            var marker = new Marker(next, found == null ? newBrokerId(row) : found.broker(), consumed(found, stored));
             Subscriptions.register(transaction, service, context.subscribers(), startedAt, watched);
-            table.advance(transaction, next, found, isDrained && finding.isEmpty() && !stored.hasOtherHandlers(context));
+            table.advance(
+                    transaction, next, onBroker, isDrained && finding.isEmpty() && !stored.hasOtherHandlers(context));
             if (finding.isPresent()) {
                 // New tables do not know how far the service had come.
-                table.open(transaction, row, finding.get(), row.written().isEmpty() ? Instant.EPOCH : row.completeUntil());
+                Instant since = row.written().isEmpty() ? Instant.EPOCH : row.completeUntil();
+                table.open(transaction, row, finding.get(), since, marker.broker());
             }
-            var consumed = context.subscribers().stream()
-                    .map(it -> new Marker.Consumed(
-                            it.queue(), it.type(), stored.since(it).orElse(startedAt)))
-                    .toList();
-            return new Result(
-                    new Marker(next, consumed), table.find(transaction).orElseThrow());
+            return new Result(marker, table.find(transaction).orElseThrow());
         });
         ownMarker = next;
         isNewBroker = false;
         return result;
+    }
+
+    /** An earlier attempt may have opened the gap and then failed to send its marker. */
+    private static UUID newBrokerId(MarkerRow row) {
+        return Optional.ofNullable(row.gap())
+                .filter(gap -> row.confirmed() == null)
+                .map(MarkerRow.OpenGap::broker)
+                .orElseGet(UUID::randomUUID);
+    }
+
+    /** An instance without handlers keeps what the others have written about theirs. */
+    private List<Marker.Consumed> consumed(@Nullable Marker found, Subscriptions stored) {
+        if (found != null && context.subscribers().isEmpty()) {
+            return found.consumed();
+        }
+        return context.subscribers().stream()
+                .map(it -> new Marker.Consumed(it.queue(), it.type(), stored.since(it).orElse(startedAt)))
+                .toList();
+    }
+
+    /** Returns whether this instance's broker has the journal in which the gap's events are. */
+    boolean canResolve(MarkerRow.OpenGap gap) {
+        return gap.broker() == null || gap.broker().equals(brokerId);
     }
 
     /** Adds the new ones to the set, and returns whether there are any. */

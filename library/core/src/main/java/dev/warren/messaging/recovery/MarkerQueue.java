@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
@@ -106,13 +107,13 @@ public final class MarkerQueue implements AutoCloseable {
                 subscription.requireAlive();
                 if (end == null) {
                     // The queue may be empty.
-                    publish(PROBE, UUID.randomUUID(), new byte[0]);
+                    publish(properties(PROBE, UUID.randomUUID()), new byte[0]);
                 }
                 continue;
             }
             if (end == null) {
                 end = UUID.randomUUID();
-                publish(PROBE, end, new byte[0]);
+                publish(properties(PROBE, end), new byte[0]);
             }
             if (MARKER.equals(next.properties().getType())) {
                 markers.add(next);
@@ -132,13 +133,16 @@ public final class MarkerQueue implements AutoCloseable {
     }
 
     void replace(Marker marker) throws IOException, InterruptedException {
-        publish(MARKER, marker.id(), marker.body());
+        publish(properties(MARKER, marker.id()).correlationId(marker.broker().toString()), marker.body());
         markers.forEach(Delivery::acknowledge);
     }
 
-    private void publish(String type, UUID id, byte[] body) throws IOException, InterruptedException {
-        var properties = MessageProperties.MINIMAL_PERSISTENT_BASIC.builder();
-        channel.basicPublish(name, "", properties.type(type).messageId(id.toString()).build(), body);
+    private static BasicProperties.Builder properties(String type, UUID id) {
+        return MessageProperties.MINIMAL_PERSISTENT_BASIC.builder().type(type).messageId(id.toString());
+    }
+
+    private void publish(BasicProperties.Builder properties, byte[] body) throws IOException, InterruptedException {
+        channel.basicPublish(name, "", properties.build(), body);
         try {
             if (!channel.waitForConfirms(TIMEOUT.toMillis())) {
                 throw new IOException("queue %s has refused a message".formatted(name));

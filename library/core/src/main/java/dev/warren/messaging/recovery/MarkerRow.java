@@ -31,6 +31,7 @@ record MarkerRow(
             @Nullable Cause cause,
             Instant noticedAt,
             boolean isUndone,
+            @Nullable UUID broker,
             @Nullable String approvedBy,
             long offset) {}
 
@@ -66,6 +67,7 @@ record MarkerRow(
                                 cause == null ? null : Cause.valueOf(cause),
                                 row.time("gap_noticed_at"),
                                 row.flag("gap_undone"),
+                                row.id("gap_broker"),
                                 row.text("gap_approved_by"),
                                 row.number("gap_offset")));
     }

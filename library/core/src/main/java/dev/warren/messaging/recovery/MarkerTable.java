@@ -25,7 +25,7 @@ record MarkerTable(String service) {
 
     private static final String COLUMNS = """
             written, confirmed, server <> %s as has_moved, ignored_until > checked_at as is_dismissed, complete_until,
-            ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_approved_by, gap_offset""".formatted(SERVER);
+            ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_broker, gap_approved_by, gap_offset""".formatted(SERVER);
 
     private static final String SELECT = "select " + COLUMNS + " from /*warren.*/warren_markers where service = ?";
     private static final String UPDATE = "update /*warren.*/warren_markers set ";
@@ -44,7 +44,7 @@ record MarkerTable(String service) {
             where service = ?""".formatted(SERVER);
 
     private static final String OPEN = UPDATE + """
-            gap_id = gen_random_uuid(), gap_cause = ?::text, gap_undone = ?, gap_noticed_at = now(),
+            gap_id = gen_random_uuid(), gap_cause = ?::text, gap_undone = ?, gap_broker = ?::uuid, gap_noticed_at = now(),
             gap_approved_by = null, gap_offset = -1, complete_until = least(complete_until, ?::timestamptz)
             where service = ?""";
 
@@ -75,15 +75,23 @@ record MarkerTable(String service) {
         Sql.update(transaction, UPDATE + "confirmed = ? where service = ?", onBroker, service);
     }
 
-    /** Opens a gap, or widens the one that the locked row has. An earlier approval does not cover the new part. */
-    void open(Connection transaction, MarkerRow row, MarkerRow.Finding finding, Instant since) throws SQLException {
+    /**
+     * Opens a gap, or widens the one that the locked row has. An earlier approval does not cover the new part.
+     *
+     * @param broker the one whose marker has led to the finding, or null
+     */
+    void open(Connection transaction, MarkerRow row, MarkerRow.Finding finding, Instant since, @Nullable UUID broker) throws SQLException {
         var open = row.gap();
         Cause cause = Stream.concat(
                         Stream.ofNullable(finding.cause()), Stream.ofNullable(open == null ? null : open.cause()))
                 .max(Comparator.naturalOrder())
                 .orElse(null);
         boolean isUndone = finding.isUndone() || (open != null && open.isUndone());
-        Sql.update(transaction, OPEN, cause, isUndone, since, service);
+        UUID newBroker = open == null ? null : open.broker();
+        if (finding.cause() == Cause.NEW_BROKER || (newBroker != null && finding.cause() == Cause.RESTORED)) {
+            newBroker = broker;
+        }
+        Sql.update(transaction, OPEN, cause, isUndone, newBroker, since, service);
     }
 
     boolean confirmGap(Connection transaction, UUID gap) throws SQLException {

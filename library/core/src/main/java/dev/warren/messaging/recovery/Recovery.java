@@ -61,6 +61,9 @@ public final class Recovery {
         }
         Map<String, Long> depths = context.depths();
         Tally tally = new Comparison(context, row, JournalPart.untilNow(context)).count();
+        if (!watch.canResolve(row.gap())) {
+            tally.unknown("This instance may not use the new broker, so ask one that does");
+        }
         return Optional.of(tally.toGap(row.gap(), row.gap().cause(), depths));
     }
 
@@ -112,7 +115,7 @@ public final class Recovery {
         Instant start = Collections.max(List.of(since, Instant.EPOCH));
         Sql.transact(context.database(), transaction -> {
             MarkerRow row = context.table().lock(transaction);
-            context.table().open(transaction, row, new MarkerRow.Finding(Cause.REQUESTED, true), start);
+            context.table().open(transaction, row, new MarkerRow.Finding(Cause.REQUESTED, true), start, null);
             return row;
         });
         watch.changed();
