@@ -9,10 +9,14 @@ import dev.warren.local.Ports;
 import dev.warren.local.Secrets;
 import dev.warren.messaging.database.Sql;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A primary with a synchronous standby, and PgBouncer in front. Only {@link #close} may be called from another thread. */
@@ -28,8 +32,20 @@ final class Databases implements AutoCloseable {
                                   process bigint, at timestamptz default clock_timestamp());
             create table follow_ups (id uuid, attempt bigint)""";
 
+    private static final String BACKUP = NAME + "_backup";
+    private static final List<String> SERVERS = List.of("primary", "standby", "standby-2");
+
+    /** All at once: a handler that loses three connections to a working database uses an attempt. */
+    private static final String DISCONNECT = """
+            select pg_terminate_backend(pid) from pg_stat_activity where datname = ? and usename = ?""";
+
+    /** What the database held when it was lost. */
+    private record Lost(PublisherState publisher, List<UUID> followUps) {}
+
     private final DatabaseRole owner = new DatabaseRole(NAME + "_owner", Secrets.newPassword());
     private final Path folder;
+    private final Set<UUID> undoneFollowUps = new HashSet<>();
+    private int promotions;
     private volatile LocalPostgres primary;
     private volatile @Nullable LocalStandby standby;
     private volatile @Nullable LocalPgBouncer pooler;
@@ -41,9 +57,8 @@ final class Databases implements AutoCloseable {
 
     /** Kills the servers that a killed run has left in the folder. */
     static void killAbandoned(Path folder, Path programs) {
-        List.of("primary", "standby")
-                .forEach(server ->
-                        LocalPostgres.in(folder.resolve(server), programs).kill());
+        SERVERS.forEach(
+                server -> LocalPostgres.in(folder.resolve(server), programs).kill());
     }
 
     /** Starts the primary and PgBouncer. */
@@ -57,9 +72,14 @@ final class Databases implements AutoCloseable {
         pooler = LocalPgBouncer.start(primary.port(), List.of(owner));
     }
 
-    /** Blocks until replication is synchronous. The primary may be in use meanwhile. */
-    void addStandby() {
-        standby = LocalStandby.of(primary, folder.resolve("standby"), Ports.anyFree());
+    /** Adds a standby if there is none, and blocks until replication is synchronous. The primary may be in use. */
+    LocalStandby ensureStandby() {
+        LocalStandby running = standby;
+        if (running == null) {
+            running = LocalStandby.of(primary, folder.resolve(SERVERS.get(promotions + 1)), Ports.anyFree());
+            standby = running;
+        }
+        return running;
     }
 
     /** Returns PgBouncer's URL, with credentials. */
@@ -69,11 +89,92 @@ final class Databases implements AutoCloseable {
 
     /** Kills the primary, promotes the standby and points PgBouncer at it. Returns the time of the promotion. */
     Instant failOver() {
-        primary.kill();
-        primary = Objects.requireNonNull(standby).promote();
+        promote();
         Instant promoted = Instant.now();
         Objects.requireNonNull(pooler).switchTo(primary.port());
         return promoted;
+    }
+
+    private void promote() {
+        LocalStandby next = ensureStandby();
+        primary.kill();
+        primary = next.promote();
+        standby = null;
+        promotions++;
+    }
+
+    /** Lets the primary commit alone, while the standby receives nothing more. */
+    void stopReplication() throws SQLException {
+        LocalPostgres lagging = ensureStandby().server();
+        execute(primary, "alter system set synchronous_standby_names = ''", "select pg_reload_conf()");
+        execute(lagging, "alter system set primary_conninfo = ''", "select pg_reload_conf()");
+    }
+
+    /** Like {@link #failOver}, after {@link #stopReplication}. */
+    void failOverWithLoss() throws SQLException {
+        Lost lost = takeOffline();
+        promote();
+        carryOver(lost, NAME);
+        Objects.requireNonNull(pooler).switchTo(primary.port());
+    }
+
+    /** Copies the database, which is unavailable meanwhile. The embedded programs do not include pg_dump. */
+    void backUp() throws SQLException {
+        disconnect();
+        execute(
+                primary,
+                "create database %s template %s owner %s".formatted(BACKUP, NAME, owner.name()),
+                "alter database " + NAME + " allow_connections true");
+    }
+
+    /** Replaces the database with its backup, while the instances keep running. */
+    void restore() throws SQLException {
+        carryOver(takeOffline(), BACKUP);
+        execute(primary, "drop database " + NAME + " with (force)", "alter database " + BACKUP + " rename to " + NAME);
+    }
+
+    private Lost takeOffline() throws SQLException {
+        try (var connection = primary.connectAsSuperuser(NAME)) {
+            disconnect();
+            return new Lost(PublisherState.read(connection), followUps(connection));
+        }
+    }
+
+    private void disconnect() throws SQLException {
+        try (var connection = primary.connectAsSuperuser("postgres")) {
+            Sql.update(connection, "alter database " + NAME + " allow_connections false");
+            while (!Sql.select(connection, DISCONNECT, row -> true, NAME, owner.name())
+                    .isEmpty()) {
+                // A session takes a moment to end, and another may have been logging in.
+            }
+        }
+    }
+
+    private void carryOver(Lost lost, String database) throws SQLException {
+        try (var connection = primary.connectAsSuperuser(database)) {
+            lost.publisher().write(connection);
+            var undone = new HashSet<>(lost.followUps());
+            followUps(connection).forEach(undone::remove);
+            undoneFollowUps.addAll(undone);
+        }
+    }
+
+    private static List<UUID> followUps(Connection connection) throws SQLException {
+        return Sql.select(connection, "select follow_up from effects", row -> row.id("follow_up"));
+    }
+
+    /** Returns the ids of the events that were published together with the effects that are lost. */
+    Set<UUID> undoneFollowUps() {
+        return Set.copyOf(undoneFollowUps);
+    }
+
+    private static void execute(LocalPostgres server, String... statements) throws SQLException {
+        try (var connection = server.connectAsSuperuser("postgres");
+                var statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
     }
 
     /** Queries the current primary directly. */
@@ -87,8 +188,7 @@ final class Databases implements AutoCloseable {
 
     /** Deletes the data of the stopped servers, and keeps their logs. */
     void deleteData() {
-        Folders.delete(folder.resolve("primary/data"));
-        Folders.delete(folder.resolve("standby/data"));
+        SERVERS.forEach(server -> Folders.delete(folder.resolve(server).resolve("data")));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.warren.messaging.database.Row;
 import dev.warren.system.chaos.handlers.CallLog.Call;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,6 +44,10 @@ record Evidence(
             select 'outbox' as place, count(*) from outbox union all select 'held_events', count(*) from held_events""";
 
     static Evidence collect(Databases databases, Vhost vhost, CallLog calls) throws IOException {
+        var followUps = new ArrayList<>(
+                databases.select("select * from follow_ups", row -> new FollowUp(row.id("id"), row.number("attempt"))));
+        // The event of an effect that a restore has undone was committed once, so it may be handled once.
+        databases.undoneFollowUps().forEach(id -> followUps.remove(new FollowUp(id, 1)));
         return new Evidence(
                 databases.select(
                         "select * from messages order by position",
@@ -51,7 +56,7 @@ record Evidence(
                 databases.select(
                         "select * from effects order by position",
                         row -> new Effect(job(row), row.number("attempt"), row.id("follow_up"))),
-                databases.select("select * from follow_ups", row -> new FollowUp(row.id("id"), row.number("attempt"))),
+                followUps,
                 databases.select(
                         DEAD_LETTERS, row -> new DeadLetter(job(row), row.number("attempts"), row.text("reason"))),
                 backlog(databases, vhost));

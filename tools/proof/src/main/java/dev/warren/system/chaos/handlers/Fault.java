@@ -9,7 +9,7 @@ import java.util.Random;
 /**
  * One step of the schedule.
  *
- * @param instance 0 or 1; matters only for a fault that ends a process
+ * @param instance 0 or 1; matters only for a fault that ends or freezes a process
  * @param hits how often a fail point is reached until it halts the process
  * @param pause undisturbed work before a fault that is not a halt
  */
@@ -25,15 +25,28 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
         AFTER_CONFIRM,
         CLOSE_CONNECTIONS,
         DUPLICATES,
-        FAIL_OVER
+        FAIL_OVER,
+        FREEZE,
+        EMPTY_BROKER,
+        DELETED_QUEUES,
+        RESTORED_CONSUMER,
+        LAGGING_STANDBY
     }
+
+    private static final List<Kind> ONCE = List.of(
+            Kind.FAIL_OVER,
+            Kind.FREEZE,
+            Kind.EMPTY_BROKER,
+            Kind.DELETED_QUEUES,
+            Kind.RESTORED_CONSUMER,
+            Kind.LAGGING_STANDBY);
 
     private static final List<Kind> HALTS =
             List.of(Kind.BEFORE_HANDLERS_COMMIT, Kind.AFTER_HANDLERS_COMMIT, Kind.AFTER_PUBLISH, Kind.AFTER_CONFIRM);
 
     /**
-     * Returns one fail-over, and every other kind once for each round. A fail point is set when a process starts, so a
-     * halt always follows another fault that ends the same instance.
+     * Returns each slow kind once, and every other kind once for each round. A fail point is set when a process starts,
+     * so a halt always follows another fault that ends the same instance.
      */
     static List<Fault> schedule(long seed, int rounds) {
         var random = new Random(seed);
@@ -46,7 +59,7 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
             groups.add(List.of(Kind.CLOSE_CONNECTIONS));
             groups.add(List.of(Kind.DUPLICATES));
         }
-        groups.add(List.of(Kind.FAIL_OVER));
+        ONCE.forEach(kind -> groups.add(List.of(kind)));
         Collections.shuffle(groups, random);
         var faults = new ArrayList<Fault>();
         for (List<Kind> group : groups) {
@@ -75,10 +88,16 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
     @Override
     public String toString() {
         return switch (kind) {
-            case KILL, STOP -> kind + " instance " + instance;
+            case KILL, STOP, FREEZE -> kind + " instance " + instance;
             case BEFORE_HANDLERS_COMMIT, AFTER_HANDLERS_COMMIT, AFTER_PUBLISH, AFTER_CONFIRM ->
                 "HALT instance " + instance + " at " + failPoint();
-            case CLOSE_CONNECTIONS, DUPLICATES, FAIL_OVER -> kind.name();
+            case CLOSE_CONNECTIONS,
+                    DUPLICATES,
+                    FAIL_OVER,
+                    EMPTY_BROKER,
+                    DELETED_QUEUES,
+                    RESTORED_CONSUMER,
+                    LAGGING_STANDBY -> kind.name();
         };
     }
 }

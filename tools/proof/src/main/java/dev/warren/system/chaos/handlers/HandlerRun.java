@@ -60,13 +60,17 @@ final class HandlerRun implements AutoCloseable {
                 timeline.accept("%8s  %s".formatted(Outcome.seconds(Duration.between(began, Instant.now())), step));
         databases.start();
         startInstances();
-        databases.addStandby();
+        databases.ensureStandby();
         instances.forEach(Instance::awaitReady);
         vhost.collectCopies();
         done.accept("started");
+        var losses = new Losses(databases, vhost, folder, rounds == 1);
         List<Fault> faults = Fault.schedule(seed, rounds);
         for (int i = 0; i < faults.size(); i++) {
-            apply(faults.get(i), i + 1 < faults.size() ? faults.get(i + 1).failPoint() : "");
+            apply(
+                    faults.get(i),
+                    losses,
+                    i + 1 < faults.size() ? faults.get(i + 1).failPoint() : "");
             done.accept(faults.get(i));
         }
         drain();
@@ -74,6 +78,7 @@ final class HandlerRun implements AutoCloseable {
 
         Evidence evidence = Evidence.collect(databases, vhost, calls);
         var violations = new ArrayList<>(Checker.check(new Script(seed), evidence));
+        violations.addAll(losses.violations());
         if (resumedAfter.isEmpty()) {
             violations.add(new Violation(
                     Violation.Kind.NOT_RESUMED,
@@ -91,7 +96,8 @@ final class HandlerRun implements AutoCloseable {
     }
 
     /** Returns only once the fault has occurred. An instance that it ends is started again with the next fail point. */
-    private void apply(Fault fault, String nextFailPoint) throws IOException, InterruptedException {
+    private void apply(Fault fault, Losses losses, String nextFailPoint)
+            throws IOException, SQLException, InterruptedException {
         if (!fault.isHalt()) {
             instances.forEach(Instance::awaitReady);
             Thread.sleep(fault.pause());
@@ -106,10 +112,32 @@ final class HandlerRun implements AutoCloseable {
             case CLOSE_CONNECTIONS -> repeatUntilEffective(fault, vhost::closeConnections);
             case DUPLICATES -> repeatUntilEffective(fault, vhost::publishDuplicates);
             case FAIL_OVER -> resumedAfter = awaitWork(databases.failOver());
+            case FREEZE -> losses.freeze(instance);
+            case EMPTY_BROKER -> moveToEmptyBroker(fault, losses);
+            case DELETED_QUEUES -> losses.recoverFrom(fault, vhost::deleteQueues);
+            case RESTORED_CONSUMER -> losses.restoreConsumer(fault);
+            case LAGGING_STANDBY -> losses.promoteLaggingStandby(fault);
         }
         if (fault.endsInstance()) {
             instance.start(environment(), nextFailPoint);
         }
+    }
+
+    /** What only the old broker has cannot be recovered, so the service first finishes its work, as before any move. */
+    private void moveToEmptyBroker(Fault fault, Losses losses) throws IOException, SQLException, InterruptedException {
+        Path pause = Files.createFile(folder.resolve(Workload.STOP_FILE));
+        Instant limit = Instant.now().plus(Await.LIMIT);
+        while (awaitIdle()
+                && Instant.now().isBefore(limit)
+                && !Checker.check(new Script(seed), Evidence.collect(databases, vhost, calls))
+                        .isEmpty()) {
+            // Slow instances can look idle while they hold unacknowledged messages.
+        }
+        losses.recoverFrom(fault, () -> {
+            vhost.replace();
+            Files.delete(pause);
+        });
+        vhost.collectCopies();
     }
 
     /** Messages come in bursts, and a fault between two of them would interrupt no handler. */

@@ -1,6 +1,7 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.Await;
+import dev.warren.local.Command;
 import dev.warren.local.Jvm;
 import dev.warren.local.LocalException;
 import java.io.IOException;
@@ -69,6 +70,11 @@ final class Instance {
         // Process.destroy() would also close standard input.
         process().toHandle().destroy();
         awaitExit(TERMINATED, "stop on SIGTERM");
+    }
+
+    /** @param name such as {@code STOP} */
+    void signal(String name) {
+        Command.of("sh", "-c", "kill -" + name + " " + process().pid()).run();
     }
 
     /** Sends SIGKILL and waits for the exit; does nothing if the instance is not running. */

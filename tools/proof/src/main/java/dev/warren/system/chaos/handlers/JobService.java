@@ -35,6 +35,7 @@ final class JobService {
 
     private static final Retries RETRIES = Retries.times(Script.ATTEMPTS - 1, Duration.ofMillis(100));
     private static final int THREADS = 4;
+    private static final Duration MARKER_INTERVAL = Duration.ofSeconds(3);
 
     private JobService() {}
 
@@ -51,6 +52,12 @@ final class JobService {
         var unused = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
                         new Workload(warren, pool, folder), 0, Workload.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var unusedToo = Executors.newSingleThreadScheduledExecutor()
+                .scheduleWithFixedDelay(
+                        new GapOperator(warren, Alarms.in(folder)),
+                        0,
+                        GapOperator.INTERVAL.toMillis(),
+                        TimeUnit.MILLISECONDS);
         Files.createFile(Path.of(arguments[2]));
         // Standard input ends when the parent dies, so a killed run leaves no instance behind.
         System.in.transferTo(OutputStream.nullOutputStream());
@@ -61,6 +68,7 @@ final class JobService {
         return Warren.service(NAME)
                 .publishes(Submitted.class, Sequenced.class, FollowedUp.class)
                 .set("messaging.handlers.timeout", ScriptedHandlers.TIMEOUT)
+                .set("messaging.recovery.interval", MARKER_INTERVAL)
                 .retries(Submitted.class, RETRIES)
                 .retries(Sequenced.class, RETRIES)
                 .on(FollowedUp.class, handlers::handleFollowUp)

@@ -67,6 +67,18 @@ record Vhost(String host, int port, String name, RabbitAdmin admin) {
         return admin.closeConnections(name);
     }
 
+    /** Replaces the virtual host with an empty one, which to its clients is a new broker. */
+    void replace() {
+        admin.deleteVhost(name);
+        admin.createVhost(name);
+    }
+
+    /** Deletes the service's queues with their messages. The journal stays. */
+    void deleteQueues() {
+        queues().forEach(queue ->
+                admin.deleteIfThere("queues/" + RabbitAdmin.encoded(name) + "/" + RabbitAdmin.encoded(queue)));
+    }
+
     /** Returns the ready messages in each queue of the service. Unlike the management API's figures, these are current. */
     Map<String, Long> readyMessages() {
         return withChannel(channel -> {

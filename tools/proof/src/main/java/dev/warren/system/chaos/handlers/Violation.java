@@ -20,7 +20,11 @@ record Violation(Kind kind, String detail) {
         ROLLED_BACK_FOLLOW_UP_DELIVERED,
         OUT_OF_ORDER,
         BACKLOG_LEFT,
-        NOT_RESUMED
+        NOT_RESUMED,
+        /** Health reported a gap although nothing was lost. */
+        FALSE_ALARM,
+        LOSS_NOT_REPORTED,
+        GAP_LEFT_OPEN
     }
 
     @Override

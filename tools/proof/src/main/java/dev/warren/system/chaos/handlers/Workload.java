@@ -19,7 +19,7 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
 
     private static final Logger log = LoggerFactory.getLogger(Workload.class);
 
-    /** Publishing ends when a file of this name is in the run's folder. */
+    /** Nothing is published while a file of this name is in the run's folder. */
     static final String STOP_FILE = "stop-publishing";
 
     static final Duration INTERVAL = Duration.ofMillis(500);

@@ -1,0 +1,59 @@
+package dev.warren.system.chaos.handlers;
+
+import dev.warren.Warren;
+import dev.warren.messaging.recovery.Gap;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Watches an instance's health, records its alarms, and approves the recoveries that wait for an operator. */
+final class GapOperator implements Runnable {
+
+    private static final Logger log = LoggerFactory.getLogger(GapOperator.class);
+
+    static final Duration INTERVAL = Duration.ofMillis(200);
+
+    /** Each look at a gap reads the journal. */
+    private static final int ROUNDS_BETWEEN_LOOKS = 10;
+
+    private final Warren warren;
+    private final Alarms alarms;
+    private int roundsWithGap;
+
+    GapOperator(Warren warren, Alarms alarms) {
+        this.warren = warren;
+        this.alarms = alarms;
+    }
+
+    @Override
+    public void run() {
+        try {
+            Object report = warren.health().get("gap");
+            if (report == null && roundsWithGap > 0) {
+                roundsWithGap = 0;
+                alarms.end();
+            } else if (report != null && ++roundsWithGap == 1) {
+                alarms.raise(report.toString());
+            } else if (report != null && roundsWithGap % ROUNDS_BETWEEN_LOOKS == 0) {
+                approve();
+            }
+        } catch (IOException | SQLException | RuntimeException e) {
+            log.warn("The operator failed and continues at the next interval: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Events that never reached the service must arrive without this. */
+    private void approve() throws IOException, SQLException, InterruptedException {
+        Gap gap = warren.recovery().gap().orElse(null);
+        if (gap != null
+                && gap.approvedBy() == null
+                && (gap.cause() == Gap.Cause.RESTORED || !gap.unknown().isEmpty())) {
+            log.warn("The operator approves the recovery of {}", gap);
+            warren.recovery().recover(gap.id(), "chaos");
+        }
+    }
+}

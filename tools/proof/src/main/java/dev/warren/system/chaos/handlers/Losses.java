@@ -1,0 +1,162 @@
+package dev.warren.system.chaos.handlers;
+
+import dev.warren.local.Await;
+import dev.warren.local.LocalException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Causes the faults that lose data or an instance, waits for the recovery, and judges the alarms. */
+final class Losses {
+
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** An instance notices a gap, and its end, some time after another one. */
+    private static final Duration QUIET = Duration.ofSeconds(2);
+
+    private static final int UNDONE_EFFECTS = 30;
+    private static final Duration SEEN_FROZEN_WITHIN = Duration.ofSeconds(3);
+
+    /** A running handler is never idle for this long. */
+    private static final String FROZEN_HANDLERS = """
+            select from pg_stat_activity where state = 'idle in transaction' and application_name like '% / %'
+                and state_change < now() - interval '2 seconds'""";
+
+    /** Other transactions of the frozen instance, such as those that have only read, may stay. */
+    private static final String OLD_TRANSACTIONS = """
+            select from pg_stat_activity where xact_start < ? and (application_name like '% / %'
+                or pid in (select unnest(pg_blocking_pids(pid)) from pg_stat_activity))""";
+
+    /** The ordered handler may have to wait for the messages that the frozen instance has received. */
+    private static final String CONTINUED = """
+            select from effects where at > ? and handler <> 'ORDERED' having count(distinct handler) = 3""";
+
+    private final Databases databases;
+    private final Vhost vhost;
+    private final Alarms alarms;
+    private final Path pause;
+    private final boolean isBrief;
+    private final List<Violation> violations = new ArrayList<>();
+    private int judgedAlarms;
+
+    /** Makes the database or the broker lose data. */
+    interface Loss {
+        void cause() throws IOException, SQLException;
+    }
+
+    /** @param isBrief whether nothing is published during a recovery, which saves CPU time */
+    Losses(Databases databases, Vhost vhost, Path folder, boolean isBrief) {
+        this.databases = databases;
+        this.vhost = vhost;
+        this.isBrief = isBrief;
+        alarms = Alarms.in(folder);
+        pause = folder.resolve(Workload.STOP_FILE);
+    }
+
+    void restoreConsumer(Fault fault) throws IOException, SQLException {
+        databases.backUp();
+        awaitEffectsToUndo();
+        recoverFrom(fault, databases::restore);
+    }
+
+    void promoteLaggingStandby(Fault fault) throws IOException, SQLException {
+        databases.stopReplication();
+        awaitEffectsToUndo();
+        recoverFrom(fault, databases::failOverWithLoss);
+    }
+
+    /** A restore on the same server shows only in the markers, so the lost period includes their exchange. */
+    private void awaitEffectsToUndo() {
+        long effects = count("effects");
+        List<String> marker = confirmedMarker();
+        Await.until(
+                Await.LIMIT,
+                POLL,
+                () -> count("effects") >= effects + UNDONE_EFFECTS
+                        && !confirmedMarker().equals(marker));
+    }
+
+    private List<String> confirmedMarker() {
+        return databases.select("select written[2]::text as id from warren_markers", row -> "" + row.text("id"));
+    }
+
+    private long count(String rows) {
+        return databases
+                .select("select count(*) from " + rows, row -> row.number("count"))
+                .getFirst();
+    }
+
+    /** Returns when the gap was reported and has closed. */
+    void recoverFrom(Fault fault, Loss loss) throws IOException, SQLException {
+        judgeAlarms("before " + fault);
+        loss.cause();
+        if (!Await.until(Await.LIMIT, POLL, () -> alarms.raised().size() > judgedAlarms)) {
+            violations.add(new Violation(Violation.Kind.LOSS_NOT_REPORTED, fault.toString()));
+        }
+        if (isBrief) {
+            Files.createFile(pause);
+        }
+        var lastOpen = new Instant[] {Instant.now()};
+        boolean hasClosed = Await.until(Await.LIMIT, POLL, () -> {
+            if (alarms.isAnyOn() || count("warren_markers where gap_id is not null") > 0) {
+                lastOpen[0] = Instant.now();
+            }
+            return Instant.now().isAfter(lastOpen[0].plus(QUIET));
+        });
+        Files.deleteIfExists(pause);
+        if (!hasClosed) {
+            violations.add(new Violation(Violation.Kind.GAP_LEFT_OPEN, fault.toString()));
+        }
+        judgedAlarms = alarms.raised().size();
+    }
+
+    /** Freezes the instance in a handler's transaction until the other one works again, and then lets it continue. */
+    void freeze(Instance instance) throws IOException {
+        boolean isInTransaction = Await.until(Await.LIMIT, POLL, () -> {
+            instance.signal("STOP");
+            boolean isCaught = Await.until(SEEN_FROZEN_WITHIN, POLL, () -> exists(FROZEN_HANDLERS));
+            if (!isCaught) {
+                instance.signal("CONT");
+            }
+            return isCaught;
+        });
+        if (!isInTransaction) {
+            throw new LocalException("CHAOS_FAULT", "The instance was never frozen in a transaction; see its log");
+        }
+        Instant frozen = Instant.now();
+        // These make the other instance wait for the inbox rows before the broker would redeliver their messages.
+        vhost.publishDuplicates();
+        if (isBrief) {
+            Files.createFile(pause);
+        }
+        boolean hasEnded = Await.until(Await.LIMIT, POLL, () -> !exists(OLD_TRANSACTIONS, frozen));
+        Files.deleteIfExists(pause);
+        Instant ended = Instant.now();
+        if (!hasEnded || !Await.until(Await.LIMIT, POLL, () -> exists(CONTINUED, ended))) {
+            violations.add(new Violation(Violation.Kind.NOT_RESUMED, "a frozen instance has stopped the other one"));
+        }
+        instance.signal("CONT");
+    }
+
+    private boolean exists(String query, Object... values) {
+        return !databases.select(query, row -> true, values).isEmpty();
+    }
+
+    private void judgeAlarms(String when) {
+        List<String> raised = alarms.raised();
+        raised.subList(judgedAlarms, raised.size())
+                .forEach(it -> violations.add(new Violation(Violation.Kind.FALSE_ALARM, when + ", process " + it)));
+        judgedAlarms = raised.size();
+    }
+
+    /** To be called at the end of the run. */
+    List<Violation> violations() {
+        judgeAlarms("after the last loss");
+        return List.copyOf(violations);
+    }
+}
