@@ -369,6 +369,23 @@ tests:
                 Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
                 replay --missed command from the time that the log of the service names.
               runbook: 'docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted'
+  - name: WarrenEventsMissing
+    interval: 30s
+    input_series:
+      - series: 'warren_recovery_gap{application="order-service",instance="127.0.0.1:8080",job="warren"}'
+        values: '0+0x10 1+0x60'
+    alert_rule_test:
+      - { eval_time: 5m, alertname: WarrenEventsMissing, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: WarrenEventsMissing
+        exp_alerts:
+          - exp_labels: { application: 'order-service', severity: 'warning' }
+            exp_annotations:
+              summary: "order-service may lack events"
+              description: >-
+                Its database and its broker have different histories, as after a restore or a deleted queue. Read the
+                entry gap in the health of the service.
+              runbook: 'docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted'
   - name: WarrenEdgeUnanswered
     interval: 30s
     input_series:

@@ -218,6 +218,17 @@ groups:
             replay --missed command from the time that the log of the service names.
           runbook: docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted
 
+      - alert: WarrenEventsMissing
+        expr: max by (application) (warren_recovery_gap) == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.application }} may lack events"
+          description: >-
+            Its database and its broker have different histories, as after a restore or a deleted queue. Read the
+            entry gap in the health of the service.
+          runbook: docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted
+
       - alert: WarrenEdgeUnanswered
         expr: min by (service) (warren_gateway_available) == 0
         for: 1m

@@ -144,7 +144,8 @@ final class Description {
     Optional<Set<String>> unjournalled() {
         return givenContract != null
                 ? Optional.empty()
-                : Optional.of(names(consumed.stream().filter(it -> !definition(it).journal())));
+                : Optional.of(
+                        names(consumed.stream().filter(it -> !definition(it).journal())));
     }
 
     Set<Class<?>> ordered() {

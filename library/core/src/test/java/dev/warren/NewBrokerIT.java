@@ -62,7 +62,10 @@ class NewBrokerIT {
         var meters = new SimpleMeterRegistry();
         Supplier<WarrenBuilder> release = () -> stock.get()
                 .meterRegistry(meters)
-                .handler("labels", Arrived.class, it -> it.nonTransactional((event, message) -> labels.add(event.pallet())));
+                .handler(
+                        "labels",
+                        Arrived.class,
+                        it -> it.nonTransactional((event, message) -> labels.add(event.pallet())));
         Warren first = warehouse.start(release.get());
         Warren second = warehouse.start(release.get());
 
@@ -168,7 +171,10 @@ class NewBrokerIT {
 
         Warren moved = warehouse.start(warehouse.stock().set("messaging.topology.journal", false));
 
-        assertThat(awaitGap(moved, Cause.NEW_BROKER).unknown()).singleElement().asString().contains("journal is off");
+        assertThat(awaitGap(moved, Cause.NEW_BROKER).unknown())
+                .singleElement()
+                .asString()
+                .contains("journal is off");
         warehouse.awaitExchanges(4);
         assertThat(moved.health().get("gap")).asString().contains("journal is off");
     }
@@ -183,7 +189,13 @@ class NewBrokerIT {
                 true,
                 false,
                 false,
-                Map.of("x-queue-type", "stream", "x-max-length-bytes", 3_000, "x-stream-max-segment-size-bytes", 1_000));
+                Map.of(
+                        "x-queue-type",
+                        "stream",
+                        "x-max-length-bytes",
+                        3_000,
+                        "x-stream-max-segment-size-bytes",
+                        1_000));
         var published = new AtomicInteger();
         await().until(() -> {
             warehouse.publish(pallets(published.incrementAndGet() + "-", 4));

@@ -47,7 +47,8 @@ class RecoveryBenchmarkIT {
 
             Path output = folder.resolve("output");
             var command = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
                             "-Xmx256m",
                             "-XX:+ExitOnOutOfMemoryError",
                             "-cp",
@@ -75,13 +76,18 @@ class RecoveryBenchmarkIT {
             var hash = ByteBuffer.wrap(
                     MessageDigest.getInstance("MD5").digest(Integer.toString(n).getBytes(StandardCharsets.UTF_8)));
             var event = new PublishedEvent(new Arrived("pallet " + n), 1, Instant.now());
-            Message message = messages.write(new UUID(hash.getLong(), hash.getLong()), event, null, SpanContext.getInvalid());
+            Message message =
+                    messages.write(new UUID(hash.getLong(), hash.getLong()), event, null, SpanContext.getInvalid());
             channel.basicPublish("amq.direct", message.routingKey(), message.properties(), message.body());
             if (n % 5_000 == 0) {
                 channel.waitForConfirmsOrDie();
             }
         }
         channel.waitForConfirmsOrDie();
+    }
+
+    private static Duration cpu() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     /** The service's own job compares at the same time, as it does when an operator asks. */
@@ -97,11 +103,14 @@ class RecoveryBenchmarkIT {
                     .start()) {
                 warren.awaitBroker(Await.LIMIT);
                 warren.recovery().suspect(Instant.EPOCH);
+                Duration cpuBefore = cpu();
                 long began = System.nanoTime();
                 long missing = warren.recovery().gap().orElseThrow().missing();
                 System.out.printf(
-                        "The comparison found %s missing events in %s ms%n",
-                        missing, Duration.ofNanos(System.nanoTime() - began).toMillis());
+                        "The comparison found %s missing events in %s ms, with %s ms of this JVM's CPU%n",
+                        missing,
+                        Duration.ofNanos(System.nanoTime() - began).toMillis(),
+                        cpu().minus(cpuBefore).toMillis());
             }
         }
     }

@@ -63,7 +63,10 @@ class RecoveryIT {
                     }
                     Workshop.store(transaction, it.pallet());
                 })
-                .handler("labels", Arrived.class, it -> it.nonTransactional((event, message) -> labels.add(event.pallet())));
+                .handler(
+                        "labels",
+                        Arrived.class,
+                        it -> it.nonTransactional((event, message) -> labels.add(event.pallet())));
         var meters = new SimpleMeterRegistry();
         Warren before = warehouse.start(stock.get());
         warehouse.publish(new Arrived("kept"), new Arrived("discarded"), new Arrived("parked"));
@@ -73,7 +76,10 @@ class RecoveryIT {
                 .getFirst());
         var otherId = Optional.of(UUID.randomUUID().toString());
         before.deadLetters()
-                .edit(letter, new Edit(1, Optional.empty(), otherId, Optional.empty(), Optional.empty(), Map.of()), "bob");
+                .edit(
+                        letter,
+                        new Edit(1, Optional.empty(), otherId, Optional.empty(), Optional.empty(), Map.of()),
+                        "bob");
         before.deadLetters().discard(letter, "a test order", "bob");
         warehouse.awaitExchanges(1);
         var backup = TableBackup.of(warehouse.database);
@@ -97,7 +103,8 @@ class RecoveryIT {
         assertThat(meters.get("warren.recovery.gap").gauge().value()).isOne();
         refused.add("undone1");
         assertThat(restored.recovery().forecast())
-                .extracting(Forecast::handled, Forecast::skipped, it -> it.failing().size())
+                .extracting(
+                        Forecast::handled, Forecast::skipped, it -> it.failing().size())
                 .containsExactly(2L, 3L, 1);
         refused.clear();
         assertThat(restored.recovery().recover(UUID.randomUUID(), "alice")).isFalse();
@@ -143,7 +150,8 @@ class RecoveryIT {
         warehouse.awaitDone(4);
         warehouse.awaitNoGap(promoted);
         assertThat(warehouse.done()).containsExactly("shelf 1", "shelf 2", "shelf 3", "shelf 4");
-        assertThat(promoted.sagas().find("trip", trip.id()).orElseThrow().step()).isEqualTo("flight");
+        assertThat(promoted.sagas().find("trip", trip.id()).orElseThrow().step())
+                .isEqualTo("flight");
     }
 
     @Test
@@ -154,17 +162,22 @@ class RecoveryIT {
                 .on(Left.class, (it, transaction) -> {})
                 .on(Wrote.class, (it, transaction) -> {})
                 .erasesSubjectOn(Left.class);
-        Warren before = warehouse.start(members.get().handler("old", Arrived.class, it -> it.transactional((a, t) -> {})));
+        Warren before =
+                warehouse.start(members.get().handler("old", Arrived.class, it -> it.transactional((a, t) -> {})));
         warehouse.awaitExchanges(1);
         var backup = TableBackup.of(warehouse.database);
         UUID erased = UUID.randomUUID();
-        warehouse.publish(new Joined(erased, "Ada"), new Joined(UUID.randomUUID(), "Grace"), new Left(erased), new Arrived("a"));
+        warehouse.publish(
+                new Joined(erased, "Ada"), new Joined(UUID.randomUUID(), "Grace"), new Left(erased), new Arrived("a"));
         before.awaitIdle(Await.LIMIT);
         before.close();
         backup.restore(warehouse.database);
 
         Warren restored = warehouse.start(members.get()
-                .handler("renamed", Arrived.class, it -> it.transactional((a, transaction) -> Workshop.store(transaction, "too early"))));
+                .handler(
+                        "renamed",
+                        Arrived.class,
+                        it -> it.transactional((a, transaction) -> Workshop.store(transaction, "too early"))));
         Gap gap = awaitGap(restored, Cause.RESTORED);
 
         assertThat(gap.missingByHandler()).containsExactly(entry("stock", 2L));
@@ -188,7 +201,8 @@ class RecoveryIT {
         before.close();
         backup.restore(warehouse.database);
         Warren restored = warehouse.start(warehouse.stock());
-        assertThat(restored.recovery().dismiss(awaitGap(restored, Cause.RESTORED).id(), "bob"))
+        assertThat(restored.recovery()
+                        .dismiss(awaitGap(restored, Cause.RESTORED).id(), "bob"))
                 .isTrue();
         warehouse.awaitNoGap(restored);
         restored.close();
@@ -200,8 +214,7 @@ class RecoveryIT {
         broker.delete("queues", "stock.events");
         warehouse.publish(new Arrived("unrouted"));
         broker.importDefinitions(definitions);
-        var administered =
-                warehouse.stock().broker(broker.grant(definitions)).set("messaging.topology.declare", false);
+        var administered = warehouse.stock().broker(broker.grant(definitions)).set("messaging.topology.declare", false);
         assertThat(administered.check()).anyMatch(it -> it.startsWith("QUEUE_REPLACED: "));
         Warren repaired = warehouse.start(administered);
 
@@ -272,7 +285,8 @@ class RecoveryIT {
         await().until(() -> !Sql.select(old, "select from warren_markers where confirmed is not null", row -> true)
                 .isEmpty());
         before.close();
-        Sql.transact(old, it -> Sql.update(it, "insert into warren_pauses values ('stock', 'later', 'alice', null, now())"));
+        Sql.transact(
+                old, it -> Sql.update(it, "insert into warren_pauses values ('stock', 'later', 'alice', null, now())"));
         warehouse.publish(new Arrived("a"), new Arrived("b"), new Moved("a", 1));
         TableBackup.of(old).restore(warehouse.database);
 
@@ -281,7 +295,8 @@ class RecoveryIT {
         Warren second = warehouse.start(stock.apply(warehouse.database));
         warehouse.awaitExchanges(14);
 
-        assertThat(warehouse.texts("select gap_id is not null from warren_markers")).containsExactly("t");
+        assertThat(warehouse.texts("select gap_id is not null from warren_markers"))
+                .containsExactly("t");
         isFailing.set(false);
         warehouse.execute("delete from warren_pauses");
         warehouse.awaitNoGap(moved);

@@ -11,8 +11,10 @@ import dev.warren.local.TestVhost;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.recovery.Gap;
 import io.micronaut.context.ApplicationContext;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +84,22 @@ class ListenerFeaturesIT {
         publish(new Features.Isolated("isolated"));
 
         awaitNotes("isolated", "isolated serializable");
+    }
+
+    @Test
+    void an_event_whose_effect_was_undone_is_recovered() throws Exception {
+        publish(new Features.Isolated("recovered"));
+        awaitNotes("recovered", "recovered serializable");
+        features.inTransaction(() -> features.texts("""
+                with undone as (delete from notes where text ^@ 'recovered' returning xmin)
+                delete from inbox where xmin::text in (select xmin::text from undone) returning message_id"""));
+
+        warren.recovery().suspect(Instant.now());
+        Gap gap = warren.recovery().gap().orElseThrow();
+        warren.recovery().recover(gap.id(), "alice");
+
+        assertThat(gap.missing()).isOne();
+        awaitNotes("recovered", "recovered serializable");
     }
 
     @Test

@@ -78,16 +78,25 @@ final class Cursor implements AutoCloseable {
      */
     @Nullable
     Entry next(Duration within) throws IOException, InterruptedException {
+        if (arrived.isEmpty()) {
+            acknowledge();
+        }
         Delivery next = nextDelivery(within);
         return next == null ? null : new Entry(JournalScan.offset(next), next.properties(), next.body());
     }
 
-    /** Like {@link #next}, with the routing key. */
-    @Nullable
-    Delivery nextDelivery(Duration within) throws IOException, InterruptedException {
-        if (taken > 0 && (taken >= prefetch / 2 || arrived.isEmpty())) {
+    private void acknowledge() throws IOException {
+        if (taken > 0) {
             channel.basicAck(lastTag, true);
             taken = 0;
+        }
+    }
+
+    /** Like {@link #next}, with the routing key. It acknowledges less often, which is faster for a long read. */
+    @Nullable
+    Delivery nextDelivery(Duration within) throws IOException, InterruptedException {
+        if (taken >= prefetch / 2) {
+            acknowledge();
         }
         Delivery next = arrived.poll(within.toMillis(), TimeUnit.MILLISECONDS);
         if (next == null) {

@@ -91,7 +91,8 @@ final class Comparison {
         Limitations.describe(context, row, stored, tally);
         Optional.ofNullable(part.problem()).ifPresent(tally::unknown);
         if (!known.hasAllRetries()) {
-            tally.unknown("More than %s retries are waiting, so some count as missing".formatted(KnownEvents.MOST_RETRIES));
+            tally.unknown(
+                    "More than %s retries are waiting, so some count as missing".formatted(KnownEvents.MOST_RETRIES));
         }
         if (part.end() < 0) {
             return true;
@@ -104,8 +105,9 @@ final class Comparison {
             for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
                 long offset = JournalScan.offset(entry);
                 if (offset == oldest && oldest > 0) {
-                    tally.unknown("The journal has dropped its entries before offset %s, so older missing events are unknown"
-                            .formatted(oldest));
+                    tally.unknown(
+                            "The journal has dropped its entries before offset %s, so older missing events are unknown"
+                                    .formatted(oldest));
                 }
                 if (offset > afterOffset && addCandidates(entry, batch)) {
                     bytes += entry.body().length;
@@ -123,7 +125,8 @@ final class Comparison {
     }
 
     private Instant start() {
-        Instant earliest = since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        Instant earliest =
+                since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
         Instant relevant = Collections.max(List.of(earliest, ignoredUntil())).minus(MarkerTable.MARGIN);
         // The queues on the old broker say nothing about the journal of the new one.
         boolean isNewJournal = row.gap() != null && row.gap().broker() != null;
@@ -168,8 +171,8 @@ final class Comparison {
 
     private Batch compare(List<Candidate> candidates, long offset) throws SQLException {
         List<Candidate> absent = known.remove(candidates);
-        Set<UUID> erased = new HashSet<>(known.erased(
-                absent.stream().flatMap(it -> person(it).stream()).toList()));
+        Set<UUID> erased = new HashSet<>(
+                known.erased(absent.stream().flatMap(it -> person(it).stream()).toList()));
         Instant forgotten = context.clock().instant().minus(context.memory());
         var batch = new Batch(new ArrayList<>(), new ArrayList<>(), offset);
         for (Candidate it : absent) {
@@ -198,7 +201,8 @@ final class Comparison {
     }
 
     private boolean isExpected(Candidate candidate, Instant time) {
-        return time.isAfter(ignoredUntil()) && !time.isBefore(Objects.requireNonNull(since.get(candidate.subscriber())));
+        return time.isAfter(ignoredUntil())
+                && !time.isBefore(Objects.requireNonNull(since.get(candidate.subscriber())));
     }
 
     private boolean isFirstCopy(Candidate candidate) {

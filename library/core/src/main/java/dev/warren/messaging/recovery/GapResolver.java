@@ -68,7 +68,7 @@ final class GapResolver {
             // A gap can wait for days, and reading the journal must then take little of the service's time.
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             var pauses = ++comparisons < QUICK_COMPARISONS
-                    ? List.of(interval.dividedBy(4))
+                    ? List.of(interval.dividedBy(4), took)
                     : List.of(interval, took.multipliedBy(10));
             nextAt = System.nanoTime() + Collections.max(pauses).toNanos();
         }
@@ -97,7 +97,9 @@ final class GapResolver {
                                 context.deliveries().oldest(queue))));
         Duration absent = absence.update(samples, System.nanoTime());
         boolean mayGrow = cause == Cause.SHARED_QUEUE
-                && gap.noticedAt().plus(interval.multipliedBy(3)).isAfter(context.clock().instant());
+                && gap.noticedAt()
+                        .plus(interval.multipliedBy(3))
+                        .isAfter(context.clock().instant());
         if (mayGrow || comparison.isPartial()) {
             return;
         }
@@ -133,7 +135,9 @@ final class GapResolver {
 
     private void close(@Nullable Cause cause) throws SQLException {
         if (Sql.transact(context.database(), it -> table.close(it, id)) && cause != null) {
-            log.info("The gap of {} is closed, because the journal has no event that it lacks", context.service().name());
+            log.info(
+                    "The gap of {} is closed, because the journal has no event that it lacks",
+                    context.service().name());
         }
     }
 
@@ -145,7 +149,8 @@ final class GapResolver {
             return;
         }
         // An operator has seen what is unknown. Otherwise the gap stays open until one has.
-        boolean isDone = !actor.equals(AUTOMATIC) || comparison.tally().unknown().isEmpty();
+        boolean isDone =
+                !actor.equals(AUTOMATIC) || comparison.tally().unknown().isEmpty();
         long end = Math.max(gap.offset(), Objects.requireNonNull(part).end());
         boolean hasEnded = Sql.transact(context.database(), it -> {
             var open = table.lock(it).gap();

@@ -57,7 +57,10 @@ public final class GapWatch {
         Gauge.builder("warren.recovery.gap", this, it -> it.cause() == null ? 0 : 1)
                 .description("1 while events may be missing because the database and the broker have disagreed")
                 .register(meters);
-        Gauge.builder("warren.recovery.missing", this, it -> it.report().map(Gap::missing).orElse(0L))
+        Gauge.builder(
+                        "warren.recovery.missing",
+                        this,
+                        it -> it.report().map(Gap::missing).orElse(0L))
                 .description("Events that the journal has and the service lacks, at the last comparison of a gap")
                 .register(meters);
     }
@@ -90,10 +93,14 @@ public final class GapWatch {
                 }
                 workedAt = System.nanoTime();
             } catch (IOException | SQLException | RuntimeException e) {
-                if (context.links().publishing().isBlocked() || context.links().publishing().trouble() != null) {
+                if (context.links().publishing().isBlocked()
+                        || context.links().publishing().trouble() != null) {
                     workedAt = System.nanoTime();
                 }
-                failed(e, System.nanoTime() - workedAt > REPORTED_AFTER.plus(interval).toNanos());
+                failed(
+                        e,
+                        System.nanoTime() - workedAt
+                                > REPORTED_AFTER.plus(interval).toNanos());
                 pause = BrokerTrouble.isMissingRight(e) ? Duration.ofMinutes(1) : backoff.next();
             }
             hasChanged = changes.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
@@ -176,10 +183,11 @@ public final class GapWatch {
             log.debug("The check for missing events failed and will be retried: {}", reason);
             return;
         }
-        String text = "A restored database or a new broker is not detected or repaired at the moment: %s. The check needs"
-                        .formatted(reason)
-                + " Warren's tables, the journal, and the queue and exchanges "
-                + MarkerQueue.name(context.service().name()) + "*";
+        String text =
+                "A restored database or a new broker is not detected or repaired at the moment: %s. The check needs"
+                                .formatted(reason)
+                        + " Warren's tables, the journal, and the queue and exchanges "
+                        + MarkerQueue.name(context.service().name()) + "*";
         // Without reminders, because a service may be meant to run without the permission.
         if (problem == null) {
             log.warn("{}", text);
@@ -203,7 +211,8 @@ public final class GapWatch {
             health.put(
                     "gap",
                     report().map(Gap::toString)
-                            .orElse("%s: %s. This instance has not compared the journal".formatted(cause, cause.description())));
+                            .orElse("%s: %s. This instance has not compared the journal"
+                                    .formatted(cause, cause.description())));
         }
         Optional.ofNullable(problem).ifPresent(it -> health.put("recovery", it));
     }

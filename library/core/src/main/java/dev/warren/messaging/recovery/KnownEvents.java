@@ -24,13 +24,19 @@ final class KnownEvents {
     private static final String RETRIES =
             "select id, properties from /*warren.*/outbox where exchange = ? and id > ? order by id limit 1000";
 
+    /** Scalar subqueries use the indexes, whatever the planner assumes about the tables after a restore. */
+    private static final String NOT_HANDLED_OR_HELD = """
+            select id from unnest(?::uuid[]) as id
+            where coalesce((select false from /*warren.*/inbox where message_id = id),
+                           (select false from /*warren.*/held_events where message_id = id::text), true)""";
+
     /** Only the audit log has the id of a dead letter that was erased, or that an operator gave another id. */
     private static final String LETTERS = """
-            select message_id, handler from /*warren.*/dead_letters where message_id = any(?)
+            select message_id, handler from /*warren.*/dead_letters where message_id in (select unnest(?::text[]))
             union all
             select audit.message_id, handler
             from /*warren.*/dead_letter_audit as audit left join /*warren.*/dead_letters as letter on letter.id = dead_letter_id
-            where action in ('ERASED', 'EDITED') and audit.message_id = any(?)""";
+            where action in ('ERASED', 'EDITED') and audit.message_id in (select unnest(?::text[]))""";
 
     private record Letter(String messageId, @Nullable String handler) {}
 
@@ -63,8 +69,11 @@ final class KnownEvents {
     List<Candidate> remove(List<Candidate> candidates) throws SQLException {
         var left = new ArrayList<>(candidates);
         left.removeIf(it -> retries.contains(it.inboxId()));
-        removeFound(left, "select message_id from /*warren.*/inbox where message_id = any(?::uuid[])");
-        removeFound(left, "select message_id::uuid from /*warren.*/held_events where message_id = any(?)");
+        if (!left.isEmpty()) {
+            var ids = Sql.array("uuid", left, Candidate::inboxId);
+            var absent = new HashSet<>(Sql.select(database, NOT_HANDLED_OR_HELD, row -> row.id("id"), ids));
+            left.removeIf(it -> !absent.contains(it.inboxId()));
+        }
         if (!left.isEmpty()) {
             var ids = Sql.array("text", left, it -> it.id().toString());
             var letters = Sql.select(
@@ -79,14 +88,6 @@ final class KnownEvents {
 
     private static boolean isOf(Letter letter, Recipient recipient) {
         return letter.handler() == null || letter.handler().equals(recipient.label());
-    }
-
-    private void removeFound(List<Candidate> candidates, String query) throws SQLException {
-        if (!candidates.isEmpty()) {
-            var ids = Sql.array("text", candidates, it -> it.inboxId().toString());
-            var found = new HashSet<>(Sql.select(database, query, row -> row.id("message_id"), ids));
-            candidates.removeIf(it -> found.contains(it.inboxId()));
-        }
     }
 
     List<UUID> erased(Collection<UUID> subjects) throws SQLException {

@@ -23,15 +23,18 @@ final class Limitations {
         Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
         for (var other : stored.otherThan(context.subscribers(), drained)) {
             tally.unknown("This release lacks the handler %s of %s, so its events are not compared"
-                    .formatted(new Recipient(service, other.handler().isEmpty() ? null : other.handler()).label(), other.type()));
+                    .formatted(
+                            new Recipient(service, other.handler().isEmpty() ? null : other.handler()).label(),
+                            other.type()));
         }
         // A restore can remove the record that a handler was added.
         if (row.gap() != null && row.gap().isUndone()) {
             for (Subscriber it : context.subscribers()) {
                 stored.since(it)
                         .filter(since -> since.isAfter(drained.plusSeconds(1)))
-                        .ifPresent(since -> tally.unknown("The database knows the handler %s only since %s, so its earlier events are not compared"
-                                .formatted(it.recipient().label(), since.truncatedTo(ChronoUnit.SECONDS))));
+                        .ifPresent(since -> tally.unknown(
+                                "The database knows the handler %s only since %s, so its earlier events are not compared"
+                                        .formatted(it.recipient().label(), since.truncatedTo(ChronoUnit.SECONDS))));
             }
         }
     }

@@ -38,7 +38,8 @@ public record MarkerCheck(Participant service, DataSource database) {
     private Optional<Cause> diagnose(@Nullable UUID marker, Set<String> watched) throws SQLException {
         return Sql.transact(database, transaction -> {
             Sql.update(transaction, "set local lock_timeout = '10s'");
-            String exists = "select from (select to_regclass(/*warren.*/'warren_markers') as id) as it where id is not null";
+            String exists =
+                    "select from (select to_regclass(/*warren.*/'warren_markers') as id) as it where id is not null";
             boolean hasTable = !Sql.select(transaction, exists, row -> true).isEmpty();
             MarkerRow row =
                     hasTable ? new MarkerTable(service.name()).find(transaction).orElse(NEW_TABLES) : NEW_TABLES;

@@ -136,7 +136,8 @@ final class MarkerExchange {
             return found.consumed();
         }
         return context.subscribers().stream()
-                .map(it -> new Marker.Consumed(it.queue(), it.type(), stored.since(it).orElse(startedAt)))
+                .map(it -> new Marker.Consumed(
+                        it.queue(), it.type(), stored.since(it).orElse(startedAt)))
                 .toList();
     }
 

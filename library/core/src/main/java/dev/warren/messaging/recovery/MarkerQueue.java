@@ -34,10 +34,14 @@ public final class MarkerQueue implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration NEXT_PROBE = Duration.ofMillis(250);
     private static final Map<String, Object> ARGUMENTS = Map.of(
-            "x-queue-type", "quorum",
-            "x-single-active-consumer", true,
-            "x-overflow", "reject-publish",
-            "x-delivery-limit", 1_000_000_000);
+            "x-queue-type",
+            "quorum",
+            "x-single-active-consumer",
+            true,
+            "x-overflow",
+            "reject-publish",
+            "x-delivery-limit",
+            1_000_000_000);
 
     private final Channel channel;
     private final String name;

@@ -48,8 +48,7 @@ record MarkerRow(
      * @param ownMarker the last one that this instance has written, or null
      * @param isNewBroker whether nothing shows that the service has ever used this broker
      */
-    record Observation(
-            @Nullable UUID marker, @Nullable UUID ownMarker, boolean isNewBroker, boolean hasLostQueue) {}
+    record Observation(@Nullable UUID marker, @Nullable UUID ownMarker, boolean isNewBroker, boolean hasLostQueue) {}
 
     static MarkerRow of(Row row) throws SQLException {
         String cause = row.text("gap_cause");

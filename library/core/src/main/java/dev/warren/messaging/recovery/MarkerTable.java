@@ -80,7 +80,8 @@ record MarkerTable(String service) {
      *
      * @param broker the one whose marker has led to the finding, or null
      */
-    void open(Connection transaction, MarkerRow row, MarkerRow.Finding finding, Instant since, @Nullable UUID broker) throws SQLException {
+    void open(Connection transaction, MarkerRow row, MarkerRow.Finding finding, Instant since, @Nullable UUID broker)
+            throws SQLException {
         var open = row.gap();
         Cause cause = Stream.concat(
                         Stream.ofNullable(finding.cause()), Stream.ofNullable(open == null ? null : open.cause()))

@@ -97,8 +97,8 @@ record Subscriptions(List<Stored> rows) {
     /** Returns the rows of other releases that have run since a time. */
     List<Stored> otherThan(List<Subscriber> subscribers, Instant seenSince) {
         return rows.stream()
-                .filter(it -> !it.seenAt().isBefore(seenSince)
-                        && subscribers.stream().noneMatch(it::isOf))
+                .filter(it ->
+                        !it.seenAt().isBefore(seenSince) && subscribers.stream().noneMatch(it::isOf))
                 .toList();
     }
 }

@@ -152,8 +152,8 @@ public final class RunningService {
                 contract,
                 types.stream()
                         .filter(type -> !participant.routes().hasSource(type))
-                        .flatMap(type ->
-                                deliveries.routes(type).stream().map(it -> new Subscriber(it.recipient(), type, it.queue())))
+                        .flatMap(type -> deliveries.routes(type).stream()
+                                .map(it -> new Subscriber(it.recipient(), type, it.queue())))
                         .toList(),
                 types.stream()
                         .filter(type -> !engine.isJournalled(type, contract.privacy()))

@@ -27,16 +27,19 @@ class AbsenceTest {
 
     @Test
     void a_falling_count_is_a_backlog() {
-        assertThat(List.of(secondsAfter(5, 0), secondsAfter(4, 0), secondsAfter(3, 0))).containsOnly(0L);
+        assertThat(List.of(secondsAfter(5, 0), secondsAfter(4, 0), secondsAfter(3, 0)))
+                .containsOnly(0L);
     }
 
     @Test
     void a_retry_that_one_sample_overlooks_is_not_absent() {
-        assertThat(List.of(secondsAfter(1, 1), secondsAfter(1, 0), secondsAfter(1, 1))).containsOnly(0L);
+        assertThat(List.of(secondsAfter(1, 1), secondsAfter(1, 0), secondsAfter(1, 1)))
+                .containsOnly(0L);
     }
 
     @Test
     void events_behind_a_slow_handler_are_not_absent() {
-        assertThat(List.of(secondsAfter(3, 0, "slow"), secondsAfter(3, 0, "slow"))).containsOnly(0L);
+        assertThat(List.of(secondsAfter(3, 0, "slow"), secondsAfter(3, 0, "slow")))
+                .containsOnly(0L);
     }
 }

@@ -5,6 +5,7 @@ import dev.warren.events.Catalogue;
 import dev.warren.events.EventType;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Tls;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.replay.FileSource;
@@ -17,7 +18,9 @@ import dev.warren.system.text.Progress;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -88,8 +91,17 @@ public final class ReplayCommand extends WritingCommand {
     @Option(
             names = "--to-queue",
             paramLabel = "QUEUE",
-            description = "The target queue, for example order-service.events.")
+            description = "The target queue, for example order-service.events. With --missed, SERVICE.events stands"
+                    + " for all handlers and sagas of any service.")
     private String queue;
+
+    @Option(
+            names = "--broker",
+            paramLabel = "URI",
+            description = "With --missed, use this broker instead of the local system's, for example"
+                    + " amqps://user:password@host/vhost. The user must be"
+                    + " allowed to read the journal, and to read and write the service's queues.")
+    private String broker;
 
     @Option(
             names = "--dry-run",
@@ -115,12 +127,35 @@ public final class ReplayCommand extends WritingCommand {
         if (queue == null && !dryRun) {
             throw new ParameterException(spec.commandLine(), "Missing option: specify --to-queue QUEUE or --dry-run");
         }
+        if (broker != null) {
+            return replay(otherBroker(), List.of());
+        }
         if (which.isCompose()) {
             var system = which.live();
             return replay(system.administrator(), system.participants());
         }
         Running running = Running.partlyIn(Home.here());
         return replay(running.administrator(), running.participants());
+    }
+
+    private ConnectionFactory otherBroker() {
+        if (!missed || queue == null || which.isCompose()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--broker needs --missed and --to-queue, and cannot be combined with --compose");
+        }
+        var factory = new ConnectionFactory();
+        try {
+            if (!broker.matches("amqps?://.+")) {
+                throw new IllegalArgumentException("it has no scheme or no host");
+            }
+            Tls.setUri(factory, broker);
+            return factory;
+        } catch (URISyntaxException | GeneralSecurityException | IllegalArgumentException mayQuoteThePassword) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--broker must have the form amqp://user:password@host:5672/vhost or amqps://…");
+        }
     }
 
     private int replay(ConnectionFactory administrator, List<Participant> participants)
@@ -133,9 +168,14 @@ public final class ReplayCommand extends WritingCommand {
         var source = what.file == null ? new JournalSource(administrator, from) : new FileSource(what.file);
         var selection =
                 new Selection(from, until, types, Optional.ofNullable(order).map(UUID::toString));
-        Target target = target(participants);
+        Target target = target(administrator, participants);
         var replay = new Replay(administrator, source, selection, target);
         PrintWriter out = out();
+        target.consumed().stream()
+                .filter(it -> it.since().isAfter(from))
+                .forEach(it -> out.printf(
+                        "%s has consumed %s only since %s, so it gets no earlier event.%n",
+                        it.queue(), it.type(), it.since()));
         Survey survey = replay.survey();
         if (dryRun) {
             tell(survey, out);
@@ -173,7 +213,13 @@ public final class ReplayCommand extends WritingCommand {
         return 0;
     }
 
-    private Target target(List<Participant> participants) {
+    private Target target(ConnectionFactory administrator, List<Participant> participants)
+            throws IOException, TimeoutException, InterruptedException {
+        if (missed
+                && queue != null
+                && participants.stream().noneMatch(it -> it.queue().equals(queue))) {
+            return Target.onBroker(queue, administrator);
+        }
         var everything = Catalogue.types().stream().map(EventType::name).collect(Collectors.toSet());
         return queue == null
                 ? new Target(new Participant("anybody", "anything", everything), missed)

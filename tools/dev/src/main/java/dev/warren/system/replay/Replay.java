@@ -129,7 +129,9 @@ public final class Replay {
                 var properties = target.isMissed() ? it.properties() : Replays.marked(it.properties(), run.toString());
                 try {
                     // To the queue and not to an exchange: nobody else is told.
-                    channel.basicPublish("", target.participant().queue(), true, properties, it.body());
+                    for (String queue : target.queuesFor(it)) {
+                        channel.basicPublish("", queue, true, properties, it.body());
+                    }
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -169,7 +171,11 @@ public final class Replay {
 
         private int waiting() {
             try {
-                return channel.queueDeclarePassive(target.participant().queue()).getMessageCount();
+                int most = 0;
+                for (String queue : target.queues()) {
+                    most = Math.max(most, channel.queueDeclarePassive(queue).getMessageCount());
+                }
+                return most;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

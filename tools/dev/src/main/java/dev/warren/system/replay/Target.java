@@ -1,17 +1,58 @@
 package dev.warren.system.replay;
 
+import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.LocalException;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.recovery.Marker;
+import dev.warren.messaging.recovery.MarkerQueue;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whom it is told.
  *
  * @param isMissed whether it is told as something that never reached the queue: unmarked, so that what was not handled is handled in full,
  *     effects included
+ * @param consumed the queues of a service's handlers; empty if it has only the participant's queue
  */
-public record Target(Participant participant, boolean isMissed) {
+public record Target(Participant participant, boolean isMissed, List<Marker.Consumed> consumed) {
+
+    private static final String SUFFIX = ".events";
+
+    public Target(Participant participant, boolean isMissed) {
+        this(participant, isMissed, List.of());
+    }
+
+    /**
+     * Returns any service as the target of missed events, as its marker on the broker describes it.
+     *
+     * @throws LocalException {@code NO_SUCH_QUEUE} if no such service has run on this broker
+     */
+    public static Target onBroker(String queue, ConnectionFactory broker)
+            throws IOException, TimeoutException, InterruptedException {
+        String service = queue.substring(0, Math.max(0, queue.length() - SUFFIX.length()));
+        Optional<Marker> marker = Optional.empty();
+        try (var connection = Connections.open(broker, "replay")) {
+            if (queue.endsWith(SUFFIX) && MarkerQueue.exists(connection, service)) {
+                try (var markers = MarkerQueue.open(connection, service)) {
+                    marker = markers.marker();
+                }
+            }
+        }
+        var consumed = marker.orElseThrow(() -> new LocalException(
+                        "NO_SUCH_QUEUE",
+                        ("--to-queue must be SERVICE.events for a service that has run on this broker with this"
+                                        + " release of Warren, but was %s. Start the service, or check --broker")
+                                .formatted(queue)))
+                .consumed();
+        var types = consumed.stream().map(Marker.Consumed::type).collect(Collectors.toSet());
+        return new Target(new Participant(service, service, types), true, consumed);
+    }
 
     /** @throws LocalException {@code NO_SUCH_QUEUE} if it is not the queue in which one of them hears events */
     public static Target queue(String queue, List<Participant> participants, boolean isMissed) {
@@ -30,7 +71,25 @@ public record Target(Participant participant, boolean isMissed) {
     }
 
     boolean hears(Told told) {
-        return participant.consumes().contains(told.type());
+        return !queuesFor(told).isEmpty();
+    }
+
+    /** A handler has not missed the events from before it was added. */
+    List<String> queuesFor(Told told) {
+        if (consumed.isEmpty()) {
+            return participant.consumes().contains(told.type()) ? List.of(participant.queue()) : List.of();
+        }
+        return consumed.stream()
+                .filter(it -> it.type().equals(told.type())
+                        && told.at().filter(at -> !at.isBefore(it.since())).isPresent())
+                .map(Marker.Consumed::queue)
+                .toList();
+    }
+
+    List<String> queues() {
+        return Stream.concat(Stream.of(participant.queue()), consumed.stream().map(Marker.Consumed::queue))
+                .distinct()
+                .toList();
     }
 
     /** Whether what is told can change anything there. */

@@ -119,6 +119,7 @@ public record Measurement(
                     .get("queues/" + RabbitAdmin.encoded(subject.live().vhost()));
             return queues.valueStream()
                     .filter(queue -> !queue.path("type").asText().equals("stream"))
+                    .filter(queue -> !queue.path("name").asText().endsWith(".marker"))
                     .mapToLong(queue -> queue.path("messages").asLong())
                     .sum();
         }

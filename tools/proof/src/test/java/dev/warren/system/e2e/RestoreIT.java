@@ -59,6 +59,9 @@ class RestoreIT {
     /** The journal tells of two pasts, or of none: what was said cannot be compared with what is there. */
     private static final Set<Invariant> TOLD_BY_EVENTS = EnumSet.of(Invariant.I3, Invariant.I4);
 
+    private static final List<String> SERVICES =
+            List.of("order-service", "user-service", "payment-service", "notification-service");
+
     private static final Instant start = Instant.now();
 
     private static Rig rig;
@@ -127,6 +130,16 @@ class RestoreIT {
                 new Target(NotificationService.PARTICIPANT, true));
         mails.tell(told -> {});
         assertThat(wrong()).isEmpty();
+
+        // Without the statement of step 4, the lost orders wait for an operator and are not charged.
+        for (String service : List.of("user-service", "payment-service")) {
+            assertThat(rig.edge(service).text("/health")).contains("RESTORED: ");
+            assertThat(ask(service, "select gap_approved_by from warren_markers"))
+                    .containsOnlyNulls();
+        }
+        dismissGaps();
+        awaitNoGaps();
+        assertThat(wrong()).isEmpty();
     }
 
     /** Comes last, as the journal is lost. */
@@ -138,9 +151,23 @@ class RestoreIT {
         rig.broker().admin().deleteVhost(vhost);
         rig.broker().admin().createVhost(vhost);
         rig.broker().importDefinitions();
+        dismissGaps();
         rig.start();
         resend();
         assertThat(wrong()).containsExactly("ORDER_CONFIRMED of order " + confirmed);
+        awaitNoGaps();
+    }
+
+    private static void dismissGaps() throws SQLException {
+        for (String service : SERVICES) {
+            ask(service, "update warren_markers set ignored_until = now() returning service");
+        }
+    }
+
+    private static void awaitNoGaps() {
+        for (String service : SERVICES) {
+            await().until(() -> !rig.edge(service).text("/health").contains("\"gap\""));
+        }
     }
 
     /** Puts the backup in its place; the services are stopped then. */

@@ -51,6 +51,8 @@ final class Whereabouts {
             for (var queue : rig.broker().admin().get(queues)) {
                 String name = queue.get("name").asText();
                 if (!queue.path("type").asText().equals("stream")
+                        // It refuses basic.get, and never holds an event.
+                        && !name.endsWith(".marker")
                         && !queue.path("exclusive").asBoolean()) {
                     try (Channel channel = connection.createChannel()) {
                         if (waitsIn(channel, name)) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.Secrets;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.recovery.MarkerQueue;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
@@ -45,6 +46,8 @@ public record Guest(Rig rig, Participant service, String password) implements Au
             for (Duration queueDelay : Participant.RETRY_QUEUE_DELAYS) {
                 channel.queueDelete(service.retryQueue(queueDelay));
             }
+            channel.queueDelete(MarkerQueue.name(service.name()));
+            channel.exchangeDelete(MarkerQueue.name(service.name()));
             channel.exchangeDelete(service.ownExchange());
             channel.exchangeDelete(service.exchange());
         }
