@@ -177,6 +177,12 @@ class NewBrokerIT {
                 .contains("journal is off");
         warehouse.awaitExchanges(4);
         assertThat(moved.health().get("gap")).asString().contains("journal is off");
+        moved.close();
+
+        Warren expectingJournal = warehouse.start(warehouse.stock().set("messaging.topology.declare", false));
+        await().untilAsserted(() -> assertThat(expectingJournal.health().get("gap"))
+                .asString()
+                .contains("The last comparison failed", "events.journal"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.warren.messaging.recovery;
 
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.io.IOException;
@@ -34,6 +35,7 @@ final class GapResolver {
     private int comparisons;
     private long nextAt = System.nanoTime();
     private volatile @Nullable Gap report;
+    private volatile @Nullable String failure;
 
     GapResolver(RecoveryContext context, UUID id) {
         this.context = context;
@@ -48,6 +50,12 @@ final class GapResolver {
         return report;
     }
 
+    /** Returns why the last attempt could not read the journal or the queues' depths, or null. */
+    @Nullable
+    String failure() {
+        return failure;
+    }
+
     Duration untilNext() {
         return Duration.ofNanos(nextAt - System.nanoTime());
     }
@@ -60,7 +68,9 @@ final class GapResolver {
             } else {
                 deliver(row, gap, gap.approvedBy());
             }
+            failure = null;
         } catch (IOException | ShutdownSignalException e) {
+            failure = BrokerTrouble.inWords(e);
             // A queue may have been missing, and then lacks later events too.
             part = null;
             throw e;

@@ -208,11 +208,13 @@ public final class GapWatch {
     public void describe(Map<String, Object> health) {
         Cause cause = cause();
         if (cause != null) {
-            health.put(
-                    "gap",
-                    report().map(Gap::toString)
-                            .orElse("%s: %s. This instance has not compared the journal"
-                                    .formatted(cause, cause.description())));
+            String summary = report().map(Gap::toString)
+                    .orElse("%s: %s. This instance has not compared the journal".formatted(cause, cause.description()));
+            String failure = Optional.ofNullable(resolver)
+                    .map(GapResolver::failure)
+                    .map(it -> ". The last comparison failed: " + it)
+                    .orElse("");
+            health.put("gap", summary + failure);
         }
         Optional.ofNullable(problem).ifPresent(it -> health.put("recovery", it));
     }

@@ -49,7 +49,7 @@ public final class Recovery {
     }
 
     /**
-     * Compares the journal with the database, which takes about a minute for a million entries, and changes nothing.
+     * Compares the journal with the database, and changes nothing. A long journal can take minutes.
      *
      * @return empty if no gap is open; the journal is not read then
      * @throws IOException if the broker or the journal is unavailable
