@@ -31,7 +31,8 @@ final class Api {
                         BulkRoutes.ALL,
                         SagaRoutes.ALL,
                         SagaRepairRoutes.ALL,
-                        EventRoutes.ALL)
+                        EventRoutes.ALL,
+                        GapRoutes.ALL)
                 .flatMap(List::stream)
                 .forEach(route -> routes.put(route.name(), route));
     }

@@ -216,6 +216,8 @@ class ConsoleApiIT {
             GET  | overview?verbose                        |    | 400 | It takes none
             GET  | search                                  |    | 400 | q is required
             POST | held/0198c0de-0000-7000-8000-000000000001/skip | {} | 404 | No event is waiting
+            GET  | gap                                     |    | 404 | No gap is open
+            POST | gap/0198c0de-0000-7000-8000-000000000001/recover | {} | 409 | closed or has grown
             """)
     void bad_input_is_explained(String method, String path, String body, int status, String detail) throws IOException {
         var response = method.equals("GET")

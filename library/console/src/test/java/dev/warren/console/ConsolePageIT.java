@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +226,46 @@ class ConsolePageIT {
                         bakery.texts(
                                 "select action || ' ' || actor from warren_console_audit where action <> 'FORECAST' order by at"))
                 .containsExactly("PAUSED baker", "RESUMED baker", "CANCELLED baker", "SKIPPED baker");
+    }
+
+    @Test
+    void an_operator_sees_a_forecast_and_recovers_or_dismisses_missing_events() throws Exception {
+        bakery.stock.add("spelt");
+        String loaf = loseLoaf();
+        signIn("reader", true);
+        see("h2:text('Events may be missing')");
+        assertThat(page.locator("main button").count()).isZero();
+        check();
+        page.context().close();
+
+        signIn("baker", false);
+        click("main button:text('Forecast and recover')");
+        see("dialog dt:text('bakery/oven')");
+        see("dialog strong:text('1 of the first 1 would be handled')");
+        check();
+        confirm();
+        see("li:has-text('Recovered by baker')");
+        await().until(() -> bakery.texts("select message_id from inbox").contains(loaf)
+                && !bakery.warren.health().containsKey("gap"));
+
+        String other = loseLoaf();
+        act("Dismiss");
+        see("li:has-text('Dismissed by baker')");
+        await().until(() -> !bakery.warren.health().containsKey("gap"));
+        assertThat(bakery.texts("select message_id from inbox")).doesNotContain(other);
+    }
+
+    /** Returns the inbox id of an event whose handling is undone. */
+    private static String loseLoaf() throws Exception {
+        bakery.warren.awaitIdle(Await.LIMIT);
+        Instant since = Instant.now();
+        bakery.order("spelt");
+        bakery.warren.awaitIdle(Await.LIMIT);
+        String lost = bakery.texts(
+                        "delete from inbox where handled_at = (select max(handled_at) from inbox) returning message_id")
+                .getFirst();
+        bakery.warren.recovery().suspect(since);
+        return lost;
     }
 
     private static int port() {

@@ -72,6 +72,14 @@ export function consoleSource(get, post) {
       selection: (saga, step) => get("sagas/parked/selection", {saga, step}),
       repairGroup: (action, parameters) => post(`sagas/parked/${action}`, parameters),
     },
+    gap: {
+      // Without a timeout, because it reads the journal.
+      find: () => call("gap"),
+      forecast: () => post("gap/forecast"),
+      recover: (id) => post(`gap/${id}/recover`),
+      dismiss: (id) => post(`gap/${id}/dismiss`),
+    },
+
     events: {
       scheduled: (kind, cursor) => get("scheduled", {kind, cursor}),
       find: (id, isHeld) => get(`${isHeld ? "held" : "scheduled"}/${encodeURIComponent(id)}`),

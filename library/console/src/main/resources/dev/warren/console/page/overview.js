@@ -1,12 +1,13 @@
 import {h} from "./dom.js";
 import {doneBy, number, plural, rate} from "./format.js";
+import {gapCard} from "./gap.js";
 import {isOpen} from "./handlers.js";
 import {icon} from "./icons.js";
 import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
 import {queueTable} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
-const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
+const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "gap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
 const WORK = {unsent: "Unsent events", retries: "Overdue retries", due: "Deadlines and recurring events", held: "Held events", backlog: "Next message of a queue"};
 const DEEP_QUEUE = 1000;
 
@@ -16,7 +17,7 @@ const components = (health) => Object.entries(health).filter(([name]) => !NOT_CO
 
 const openBreakers = ({circuitBreakers = {}}) => Object.entries(circuitBreakers).filter(([, state]) => isOpen(state));
 
-export function overviewView(source, {link}) {
+export function overviewView(source, {link, mayChange}) {
   // Loaded on the side, because the rest of the view must stay current while the database is unavailable.
   let activity = null;
   let loading = null;
@@ -32,7 +33,7 @@ export function overviewView(source, {link}) {
     load: async () => (await Promise.all([source.overview(), loadActivity()]))[0],
     render(overview) {
       const problems = attention(overview, link);
-      const healthy = components(overview.health).every((it) => it.up) && openBreakers(overview.health).length === 0;
+      const healthy = components(overview.health).every((it) => it.up) && !overview.health.gap && openBreakers(overview.health).length === 0;
       return [
         heading("Overview", {
           about: "Health and rates of this instance. Queues, outbox and dead letters are those of the whole service.",
@@ -41,8 +42,9 @@ export function overviewView(source, {link}) {
         figures(overview),
         h("div", {class: "columns"},
           h("div", {class: "stack"},
+            overview.health.gap && gapCard(source.gap, overview.health.gap, mayChange),
             card("Needs attention", problems.length ? h("ul", {class: "rows"}, problems)
-              : empty("Nothing needs attention", "No outage, dead letter, paused handler or parked saga.")),
+              : empty(overview.health.gap ? "Nothing else needs attention" : "Nothing needs attention", "No outage, dead letter, paused handler or parked saga.")),
             card("Queues", queueTable(overview.queues))),
           h("div", {class: "stack"},
             card("Health", health(overview.health)),

@@ -1,0 +1,58 @@
+package dev.warren.console;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.console.Call.Route;
+import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.recovery.Gap;
+import dev.warren.messaging.recovery.Recovery;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The routes for the events that are missing after a restore, a fail-over or a move to another broker. */
+final class GapRoutes {
+
+    static final List<Route> ALL = List.of(
+            new Route("GET gap", GapRoutes::gap),
+            new Route("POST gap/forecast", GapRoutes::forecast),
+            new Route("POST gap/{id}/recover", call -> done(recovery(call).recover(call.id(), call.actor()))),
+            new Route("POST gap/{id}/dismiss", call -> done(recovery(call).dismiss(call.id(), call.actor()))));
+
+    private record GapView(@JsonUnwrapped Gap gap, long missing, String description) {}
+
+    private GapRoutes() {}
+
+    private static Recovery recovery(Call call) {
+        return call.warren().recovery();
+    }
+
+    private static GapView gap(Call call) throws SQLException, InterruptedException {
+        try {
+            Gap gap = recovery(call).gap().orElseThrow(() -> Problem.notFound("No gap is open"));
+            return new GapView(gap, gap.missing(), gap.cause().description());
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** A forecast is audited because it runs handlers, whose work outside the transaction is not rolled back. */
+    private static BulkRoutes.ForecastView forecast(Call call) throws SQLException, InterruptedException {
+        call.operations().log().record("FORECAST", "missing events", call.actor());
+        try {
+            return BulkRoutes.ForecastView.of(recovery(call).forecast());
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static Problem unreadable(IOException e) {
+        return new Problem(503, "JOURNAL_UNAVAILABLE", "The journal cannot be read: " + BrokerTrouble.inWords(e));
+    }
+
+    private static Object done(boolean isChanged) {
+        if (!isChanged) {
+            throw new Problem(409, "CHANGED_MEANWHILE", "This gap is closed or has grown. Look at it again");
+        }
+        return Call.DONE;
+    }
+}
