@@ -94,6 +94,14 @@ class DeadLettersHttpIT {
     }
 
     @Test
+    void a_gap_cannot_be_recovered_because_that_could_charge_for_lost_orders() {
+        JsonNode refusal = service.post(CONSOLE + "gap/" + UUID.randomUUID() + "/recover", "{}")
+                .json(409);
+
+        assertThat(refusal.get("code").asText()).isEqualTo("RECOVERY_REFUSED");
+    }
+
+    @Test
     void a_pause_holds_the_events_and_deadlines_of_all_instances_while_orders_are_still_accepted() {
         String queue = OrderService.PARTICIPANT.queue();
         String everywhere = "{\"name\":\"order-service\",\"scope\":\"service\"}";

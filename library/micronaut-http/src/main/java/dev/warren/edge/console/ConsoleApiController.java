@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.Warren;
 import dev.warren.console.ConsoleResponse;
 import dev.warren.console.WarrenConsole;
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.messaging.Messaging;
@@ -56,6 +57,13 @@ class ConsoleApiController {
 
     @Post("/{+path}")
     HttpResponse<byte[]> change(HttpRequest<?> request, String path, Caller caller, @Body JsonNode parameters) {
+        if (path.startsWith("gap/") && path.endsWith("/recover")) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    "RECOVERY_REFUSED",
+                    "A recovery could repeat work that a restore has lost in the other services too, such as a charge."
+                            + " Dismiss the gap, or replay a chosen period with ./warren replay --missed");
+        }
         return answer(
                 new OperatorRequest(request, path, caller, parameters.toString().getBytes(UTF_8)));
     }
