@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code billing} or {@code billing/mail}
  * @param first the time of the oldest missing event, or null if none is missing
  * @param last the time of the newest missing event, or null if none is missing
- * @param queued how many of the missing events may only be waiting in a queue
+ * @param queued how many of the missing events may only be waiting in a queue; it does not include those that the
+ *     instances have received and not handled yet, which count as missing too
  * @param unknown what the comparison could not establish, as sentences; empty if it is complete
  * @param approvedBy who has approved the delivery that is in progress, or null if none is
  * @since 0.1.0

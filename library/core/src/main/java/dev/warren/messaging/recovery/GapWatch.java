@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class GapWatch {
 
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
+    private static final int QUICK_ATTEMPTS = 10;
     private static final Duration AT_STOP = Duration.ofSeconds(2);
 
     /** Other parts report a short outage. */
@@ -101,7 +102,9 @@ public final class GapWatch {
                         e,
                         System.nanoTime() - workedAt
                                 > REPORTED_AFTER.plus(interval).toNanos());
-                pause = BrokerTrouble.isMissingRight(e) ? Duration.ofMinutes(1) : backoff.next();
+                // A new virtual host exists a moment before its permissions do.
+                boolean isDenied = BrokerTrouble.isMissingRight(e) && backoff.failures() >= QUICK_ATTEMPTS;
+                pause = isDenied ? Duration.ofMinutes(1) : backoff.next();
             }
             hasChanged = changes.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
         }

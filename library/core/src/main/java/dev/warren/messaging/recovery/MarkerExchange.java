@@ -63,6 +63,8 @@ final class MarkerExchange {
                 .filter(it -> !link.isBlocked())
                 .orElseThrow(() -> new IOException("the broker is unavailable or accepts no messages"));
         if (!isDeclared) {
+            // It may be another broker, or the permissions may have changed.
+            witnesses.clear();
             isNewBroker |= MarkerQueue.declare(broker, service);
         }
         isDeclared = false;
