@@ -253,6 +253,8 @@ class ConsolePageIT {
         see("li:has-text('Dismissed by baker')");
         await().until(() -> !bakery.warren.health().containsKey("gap"));
         assertThat(bakery.texts("select message_id from inbox")).doesNotContain(other);
+        // Another test expects only its own actions.
+        bakery.texts("delete from warren_console_audit where target ~ '^(gap|missing) ' returning id");
     }
 
     /** Returns the inbox id of an event whose handling is undone. */

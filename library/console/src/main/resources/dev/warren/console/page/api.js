@@ -2,6 +2,7 @@
 import {query} from "./format.js";
 
 const READ_TIMEOUT_MILLIS = 15_000;
+const JOURNAL_TIMEOUT_MILLIS = 900_000;
 
 /** Returns the data source for the API at a URL. A failed call throws an Error with a `message` and a `status`. */
 export function consoleApi(base) {
@@ -21,8 +22,8 @@ export function consoleApi(base) {
     throw Object.assign(new Error(message), {status: response.status});
   }
 
-  const get = (path, parameters) =>
-    call(`${path}?${query(parameters)}`, {signal: AbortSignal.timeout(READ_TIMEOUT_MILLIS)});
+  const get = (path, parameters, timeout = READ_TIMEOUT_MILLIS) =>
+    call(`${path}?${query(parameters)}`, {signal: AbortSignal.timeout(timeout)});
 
   // The application's CSRF token can change at any time, so each change asks for the current one.
   const post = async (path, parameters = {}) => call(path, {
@@ -73,8 +74,7 @@ export function consoleSource(get, post) {
       repairGroup: (action, parameters) => post(`sagas/parked/${action}`, parameters),
     },
     gap: {
-      // Without a timeout, because it reads the journal.
-      find: () => call("gap"),
+      find: () => get("gap", {}, JOURNAL_TIMEOUT_MILLIS),
       forecast: () => post("gap/forecast"),
       recover: (id) => post(`gap/${id}/recover`),
       dismiss: (id) => post(`gap/${id}/dismiss`),
