@@ -182,7 +182,7 @@ class LostInstanceIT {
                             })));
             workshop.execute(RECORD_TIMEOUTS);
             workshop.execute(TRIGGER.formatted("update or delete", "outbox"));
-            workshop.execute(TRIGGER.formatted("update", "warren_sagas"));
+            workshop.execute(TRIGGER.formatted("insert or update", "warren_sagas"));
             for (String table : List.of("inbox", "ordered_subjects", "publishing")) {
                 workshop.execute(TRIGGER.formatted("insert or update or delete", table));
             }

@@ -6,6 +6,7 @@ import dev.warren.messaging.States;
 import dev.warren.messaging.batch.BatchTooLargeException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.StorableText;
+import dev.warren.messaging.database.TransactionLease;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -95,7 +96,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
         var large = new ArrayList<SagaKey>();
         select(
                 transaction,
-                LOAD,
+                "select *" + TransactionLease.of(transaction).column() + " from (" + LOAD + ") as locked",
                 commands,
                 row -> row.text("progress") == null
                         ? large.add(SagaRows.key(row))
@@ -142,7 +143,10 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
 
     /** Returns false if the instance exists. Unlike {@link #save}, it does not abort the transaction then. */
     boolean insertIfAbsent(Connection transaction, Change<StoredSaga> change) throws SQLException {
-        if (Sql.update(transaction, INSERT + " on conflict do nothing", arrays(transaction, List.of(change))) == 0) {
+        String insert = INSERT + " on conflict do nothing returning true"
+                + TransactionLease.of(transaction).column();
+        if (Sql.select(transaction, insert, row -> true, arrays(transaction, List.of(change)))
+                .isEmpty()) {
             return false;
         }
         QueuedCalls.save(transaction, List.of(change));
