@@ -20,6 +20,8 @@ create table warren_markers (
     gap_undone      boolean not null default false,
     -- The new broker that has the missing events. During a rolling move, other instances still use the old one.
     gap_broker      uuid,
+    -- The queues that have lost events, or none if all may have.
+    gap_queues      text[] not null default '{}',
     gap_approved_by text,
     -- The journal offset up to which the missing events are delivered.
     gap_offset      bigint not null default -1

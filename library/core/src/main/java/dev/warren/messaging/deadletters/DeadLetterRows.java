@@ -132,6 +132,14 @@ final class DeadLetterRows {
         Sql.update(transaction, SETTLE, participant.name(), unpublished.label(), hashedLabels());
     }
 
+    /** An unpublished event that is not settled is still in the outbox. */
+    void parkRedriven(Connection transaction) throws SQLException {
+        settle(transaction);
+        String park = "update /*warren.*/dead_letters set status = 'PARKED', version = version + 1 where " + IS_OWN
+                + "status = 'REDRIVEN' and handler <> ?";
+        Sql.update(transaction, park, participant.name(), unpublished.label());
+    }
+
     Optional<DeadLetter> find(Connection connection, UUID id, int shown) throws SQLException {
         return select(connection, shown, "id = ?", DeadLetterRows::whole, id).stream()
                 .findFirst();

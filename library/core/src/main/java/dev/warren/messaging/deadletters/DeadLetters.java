@@ -35,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +181,16 @@ public final class DeadLetters implements AutoCloseable {
         if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
             rows.store(transaction, letter, mayBeRepeat);
         }
+    }
+
+    /**
+     * Parks the redriven dead letters again that are not handled yet. Called by Warren when they may have been lost.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public static void parkRedriven(Connection transaction, Participant service) throws SQLException {
+        new DeadLetterRows(service).parkRedriven(transaction);
     }
 
     /** Finds out what became of those that were redriven. */

@@ -1,6 +1,7 @@
 package dev.warren.messaging.outbox;
 
 import com.fasterxml.uuid.Generators;
+import com.fasterxml.uuid.UUIDClock;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.FailPoint;
@@ -70,7 +71,7 @@ public final class Publisher {
     private final Consumer<List<Message>> relay;
     private final List<PublishInterceptor> interceptors;
     private final Outbox outbox = new Outbox();
-    private final TimeBasedEpochGenerator ids = Generators.timeBasedEpochGenerator();
+    private final TimeBasedEpochGenerator ids;
     private final AtomicLong last = new AtomicLong();
 
     /** By identity, because a pool's proxies need not implement equals. */
@@ -97,6 +98,13 @@ public final class Publisher {
         this.checks = checks;
         this.schema = checks.schema();
         this.clock = clock;
+        // A recovery reads the time of publication from the id, and the host's clock may be wrong.
+        this.ids = Generators.timeBasedEpochGenerator(null, new UUIDClock() {
+            @Override
+            public long currentTimeMillis() {
+                return clock.millis();
+            }
+        });
         this.claimAge = claimAge;
         this.relay = relay;
     }

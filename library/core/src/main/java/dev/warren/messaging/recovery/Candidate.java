@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.events.EventMessages;
@@ -9,8 +10,10 @@ import dev.warren.messaging.retry.FailedMessages;
 import io.cloudevents.CloudEvent;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,9 +22,29 @@ import org.jspecify.annotations.Nullable;
 /** A journal entry, as an event that one subscriber should have received. */
 record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
 
-    /** Returns the time that the publisher has stated, or null. */
+    /** Returns when the event was published or became due, whichever is later, or null. */
     @Nullable
     Instant time() {
+        Instant stated = statedTime();
+        if (stated == null || id.version() != 7) {
+            return stated;
+        }
+        // A delayed event states when it is due, which can be before it was published.
+        return Collections.max(List.of(stated, Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16)));
+    }
+
+    boolean isPublishedBy(Participant service) {
+        return event(entry)
+                .filter(it -> ("/" + service.name()).equals(it.getSource().getPath()))
+                .isPresent();
+    }
+
+    /** Returns the id of the message whose handler has published the event. */
+    Optional<UUID> cause() {
+        return uuid(Headers.text(entry.properties(), "cloudEvents:causationid"));
+    }
+
+    private @Nullable Instant statedTime() {
         Date timestamp = entry.properties().getTimestamp();
         return event(entry)
                 .map(CloudEvent::getTime)

@@ -32,11 +32,14 @@ final class Comparison {
     /** A relay publishes an event again within seconds. The inbox skips the rare duplicate that comes later. */
     private static final int REMEMBERED = 50_000;
 
+    /** The UUID version of the ids of sagas' commands. */
+    private static final int SAGA_COMMAND = 8;
+
     /**
-     * @param erased events that the database lacks, but that must not bring back a person's data
+     * @param omitted events that the database lacks, but that would bring back a person's data or be published again
      * @param offset of the last entry that was compared
      */
-    record Batch(List<Candidate> missing, List<Candidate> erased, long offset) {}
+    record Batch(List<Candidate> missing, List<Candidate> omitted, long offset) {}
 
     interface Sink {
         /** Returns whether the comparison is to continue. */
@@ -50,10 +53,12 @@ final class Comparison {
     private final EventMessages<?> messages;
     private final Subscriptions stored;
     private final KnownEvents known;
+    private final boolean consumesOwnEvents;
     private final Map<String, List<Subscriber>> byType;
     private final Map<Subscriber, Instant> since = new HashMap<>();
     private final Set<UUID> erasedInJournal = new HashSet<>();
     private final LinkedHashSet<UUID> reported = new LinkedHashSet<>();
+    private final UndoneWork undone = new UndoneWork();
     private final Tally tally = new Tally();
 
     Comparison(RecoveryContext context, MarkerRow row, JournalPart part) throws SQLException {
@@ -66,7 +71,11 @@ final class Comparison {
                 context.database(),
                 it -> Subscriptions.read(it, context.service().name()));
         known = new KnownEvents(context.service(), context.database());
-        byType = context.subscribers().stream().collect(Collectors.groupingBy(Subscriber::type));
+        byType = context.subscribers().stream()
+                .filter(it -> row.gap() == null || row.gap().includes(it))
+                .collect(Collectors.groupingBy(Subscriber::type));
+        consumesOwnEvents =
+                !Collections.disjoint(byType.keySet(), context.contract().types());
         Instant now = context.clock().instant();
         context.subscribers().forEach(it -> since.put(it, stored.since(it).orElse(now)));
     }
@@ -191,13 +200,37 @@ final class Comparison {
                     .filter(person -> erased.contains(person) || erasedInJournal.contains(person))
                     .isPresent()) {
                 tally.skipped(Tally.Skipped.ERASED);
-                batch.erased().add(it);
+                batch.omitted().add(it);
             } else {
-                tally.missing(it.subscriber(), time);
-                batch.missing().add(it);
+                addMissing(it, time, batch);
             }
         }
         return batch;
+    }
+
+    private void addMissing(Candidate event, Instant time, Batch batch) {
+        boolean mayBeUndone = false;
+        if (row.gap() != null && row.gap().isUndone() && consumesOwnEvents) {
+            undone.lacks(
+                    event,
+                    Objects.requireNonNull(byType.get(event.subscriber().type()))
+                            .size());
+            mayBeUndone = event.isPublishedBy(context.service());
+        }
+        if (mayBeUndone && undone.hasCaused(event)) {
+            // A saga sends its command again with the same id, which must not look handled.
+            if (event.id().version() != SAGA_COMMAND) {
+                batch.omitted().add(event);
+            }
+            return;
+        }
+        if (mayBeUndone) {
+            tally.unknown(
+                    "The service has published missing events of type %s itself. Those from after the backup describe work that the restore has undone"
+                            .formatted(event.subscriber().type()));
+        }
+        tally.missing(event.subscriber(), time);
+        batch.missing().add(event);
     }
 
     private boolean isExpected(Candidate candidate, Instant time) {

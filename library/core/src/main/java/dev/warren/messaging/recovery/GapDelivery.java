@@ -40,7 +40,7 @@ final class GapDelivery implements Comparison.Sink {
 
     @Override
     public boolean accept(Comparison.Batch batch) throws SQLException, InterruptedException {
-        if (batch.missing().isEmpty() && batch.erased().isEmpty()) {
+        if (batch.missing().isEmpty() && batch.omitted().isEmpty()) {
             return true;
         }
         while (Sql.transact(context.database(), it -> outbox.backlog(it, MOST_UNSENT))
@@ -69,7 +69,7 @@ final class GapDelivery implements Comparison.Sink {
         var messages =
                 new ArrayList<>(batch.missing().stream().map(Candidate::message).toList());
         // Ordered events, such as the erasure itself, would otherwise wait for these.
-        for (Candidate it : batch.erased()) {
+        for (Candidate it : batch.omitted()) {
             new Inbox().insert(transaction, List.of(it.inboxId()), now);
             var order = new Turns(context.service(), it.subscriber().recipient().name());
             messages.addAll(order.release(transaction, List.of(it.id())));

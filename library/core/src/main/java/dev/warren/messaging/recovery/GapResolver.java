@@ -122,7 +122,11 @@ final class GapResolver {
             // Without other evidence, it also waits for the deliveries that other instances hold.
             if (absent.compareTo(interval.multipliedBy(3).dividedBy(2)) >= 0) {
                 report = tally.toGap(gap, Cause.RESTORED, depths);
-                Sql.transact(context.database(), it -> table.confirmGap(it, id));
+                Sql.transact(context.database(), it -> {
+                    boolean isOpen = table.confirmGap(it, id);
+                    context.parkRedriven(it);
+                    return isOpen;
+                });
             }
         } else if (absent.compareTo(interval.dividedBy(4)) >= 0 && isAutomatic(gap) && !isDelivered(gap)) {
             Sql.transact(context.database(), it -> {

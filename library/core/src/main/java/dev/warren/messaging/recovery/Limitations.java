@@ -1,7 +1,9 @@
 package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.inbox.Recipient;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.TreeSet;
@@ -11,7 +13,8 @@ final class Limitations {
 
     private Limitations() {}
 
-    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Tally tally) {
+    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Tally tally)
+            throws SQLException {
         Participant service = context.service();
         var unjournalled = new TreeSet<>(service.consumes());
         unjournalled.removeIf(
@@ -19,6 +22,20 @@ final class Limitations {
         if (!unjournalled.isEmpty()) {
             tally.unknown("The journal does not keep %s, so missing events of these types are unknown"
                     .formatted(String.join(", ", unjournalled)));
+        }
+        var aliased = new TreeSet<>(context.contract().aliases().values());
+        aliased.retainAll(service.consumes());
+        if (!aliased.isEmpty()) {
+            tally.unknown(
+                    "The journal does not keep the messages that arrive under an alias of %s, so missing ones are unknown"
+                            .formatted(String.join(", ", aliased)));
+        }
+        String isRecent = "select from /*warren.*/caught_up where at > ?";
+        if (service.catchesUp()
+                && !Sql.select(context.database(), isRecent, it -> true, row.completeUntil())
+                        .isEmpty()) {
+            tally.unknown(
+                    "Past events of the catch-up may have been in the queues, and are not compared. To repeat the catch-up, empty the table caught_up and restart the service");
         }
         Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
         for (var other : stored.otherThan(context.subscribers(), drained)) {

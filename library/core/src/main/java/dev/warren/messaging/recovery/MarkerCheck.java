@@ -44,8 +44,9 @@ public record MarkerCheck(Participant service, DataSource database) {
             MarkerRow row =
                     hasTable ? new MarkerTable(service.name()).find(transaction).orElse(NEW_TABLES) : NEW_TABLES;
             boolean hasLostQueue = hasTable
-                    && Subscriptions.read(transaction, service.name())
-                            .hasLost(service.queues().keySet(), watched);
+                    && !Subscriptions.read(transaction, service.name())
+                            .lost(service.queues().keySet(), watched)
+                            .isEmpty();
             return row.diagnose(new MarkerRow.Observation(marker, null, marker == null, hasLostQueue), service)
                     .map(MarkerRow.Finding::cause)
                     .or(() -> Optional.ofNullable(row.gap()).map(MarkerRow.OpenGap::cause));

@@ -105,8 +105,8 @@ final class MarkerExchange {
         Result result = Sql.transact(context.database(), transaction -> {
             MarkerRow row = table.lock(transaction);
             var stored = Subscriptions.read(transaction, service);
-            var seen = new MarkerRow.Observation(
-                    onBroker, ownMarker, isNewBroker, stored.hasLost(context.queues(), watched));
+            Set<String> lost = stored.lost(context.queues(), watched);
+            var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty());
             var finding = row.diagnose(seen, context.service());
             var marker = new Marker(next, found == null ? newBrokerId(row) : found.broker(), consumed(found, stored));
             Subscriptions.register(transaction, service, context.subscribers(), startedAt, watched);
@@ -115,7 +115,10 @@ final class MarkerExchange {
             if (finding.isPresent()) {
                 // New tables do not know how far the service had come.
                 Instant since = row.written().isEmpty() ? Instant.EPOCH : row.completeUntil();
-                table.open(transaction, row, finding.get(), since, marker.broker());
+                table.open(transaction, row, finding.get(), since, marker.broker(), lost);
+                if (finding.get().cause() != null) {
+                    context.parkRedriven(transaction);
+                }
             }
             return new Result(marker, table.find(transaction).orElseThrow());
         });

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +26,24 @@ record MarkerRow(
         @Nullable Instant ignoredUntil,
         @Nullable OpenGap gap) {
 
-    /** @param cause null while it is only suspected */
+    /**
+     * @param cause null while it is only suspected
+     * @param queues the only ones that have lost events; empty if all may have
+     */
     record OpenGap(
             UUID id,
             @Nullable Cause cause,
             Instant noticedAt,
             boolean isUndone,
             @Nullable UUID broker,
+            Set<String> queues,
             @Nullable String approvedBy,
-            long offset) {}
+            long offset) {
+
+        boolean includes(Subscriber subscriber) {
+            return queues.isEmpty() || queues.contains(subscriber.queue());
+        }
+    }
 
     /**
      * @param cause null if only the journal can show whether anything is wrong
@@ -67,6 +77,8 @@ record MarkerRow(
                                 row.time("gap_noticed_at"),
                                 row.flag("gap_undone"),
                                 row.id("gap_broker"),
+                                Set.of((String[])
+                                        row.columns().getArray("gap_queues").getArray()),
                                 row.text("gap_approved_by"),
                                 row.number("gap_offset")));
     }

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,8 @@ record MarkerTable(String service) {
 
     private static final String COLUMNS = """
             written, confirmed, server <> %s as has_moved, ignored_until > checked_at as is_dismissed, complete_until,
-            ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_broker, gap_approved_by, gap_offset""".formatted(SERVER);
+            ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_broker, gap_queues, gap_approved_by,
+            gap_offset""".formatted(SERVER);
 
     private static final String SELECT = "select " + COLUMNS + " from /*warren.*/warren_markers where service = ?";
     private static final String UPDATE = "update /*warren.*/warren_markers set ";
@@ -45,7 +48,8 @@ record MarkerTable(String service) {
 
     private static final String OPEN = UPDATE + """
             gap_id = gen_random_uuid(), gap_cause = ?::text, gap_undone = ?, gap_broker = ?::uuid, gap_noticed_at = now(),
-            gap_approved_by = null, gap_offset = -1, complete_until = least(complete_until, ?::timestamptz)
+            gap_queues = ?::text[], gap_approved_by = null, gap_offset = -1,
+            complete_until = least(complete_until, ?::timestamptz)
             where service = ?""";
 
     Optional<MarkerRow> find(Connection connection) throws SQLException {
@@ -79,8 +83,15 @@ record MarkerTable(String service) {
      * Opens a gap, or widens the one that the locked row has. An earlier approval does not cover the new part.
      *
      * @param broker the one whose marker has led to the finding, or null
+     * @param lost the queues that were found to be replaced
      */
-    void open(Connection transaction, MarkerRow row, MarkerRow.Finding finding, Instant since, @Nullable UUID broker)
+    void open(
+            Connection transaction,
+            MarkerRow row,
+            MarkerRow.Finding finding,
+            Instant since,
+            @Nullable UUID broker,
+            Set<String> lost)
             throws SQLException {
         var open = row.gap();
         Cause cause = Stream.concat(
@@ -92,7 +103,14 @@ record MarkerTable(String service) {
         if (finding.cause() == Cause.NEW_BROKER || (newBroker != null && finding.cause() == Cause.RESTORED)) {
             newBroker = broker;
         }
-        Sql.update(transaction, OPEN, cause, isUndone, newBroker, since, service);
+        var queues = new HashSet<String>();
+        if (finding.cause() == Cause.QUEUE_REPLACED
+                && !isUndone
+                && (open == null || !open.queues().isEmpty())) {
+            queues.addAll(lost);
+            queues.addAll(open == null ? Set.of() : open.queues());
+        }
+        Sql.update(transaction, OPEN, cause, isUndone, newBroker, Sql.array("text", queues, it -> it), since, service);
     }
 
     boolean confirmGap(Connection transaction, UUID gap) throws SQLException {

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -115,7 +116,8 @@ public final class Recovery {
         Instant start = Collections.max(List.of(since, Instant.EPOCH));
         Sql.transact(context.database(), transaction -> {
             MarkerRow row = context.table().lock(transaction);
-            context.table().open(transaction, row, new MarkerRow.Finding(Cause.REQUESTED, true), start, null);
+            context.table().open(transaction, row, new MarkerRow.Finding(Cause.REQUESTED, true), start, null, Set.of());
+            context.parkRedriven(transaction);
             return row;
         });
         watch.changed();

@@ -7,6 +7,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.Message;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -56,6 +57,11 @@ public record RecoveryContext(
 
     Optional<MarkerRow> row() throws SQLException {
         return Sql.transact(database, table()::find);
+    }
+
+    /** A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive. */
+    void parkRedriven(java.sql.Connection transaction) throws SQLException {
+        DeadLetters.parkRedriven(transaction, service);
     }
 
     com.rabbitmq.client.Connection broker() throws IOException {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one service in {@code warren_subscriptions}, as they were read. */
@@ -75,11 +76,12 @@ record Subscriptions(List<Stored> rows) {
         return rows.stream().filter(it -> it.isOf(subscriber)).findAny().map(Stored::since);
     }
 
-    /** Returns whether one of the queues has had a witness that is now gone. */
-    boolean hasLost(Set<String> queues, Set<String> watched) {
+    /** Returns those of the queues that have had a witness that is now gone. */
+    Set<String> lost(Set<String> queues, Set<String> watched) {
         return rows.stream()
                 .map(Stored::watchedQueue)
-                .anyMatch(it -> it != null && queues.contains(it) && !watched.contains(it));
+                .filter(it -> it != null && queues.contains(it) && !watched.contains(it))
+                .collect(Collectors.toSet());
     }
 
     /**

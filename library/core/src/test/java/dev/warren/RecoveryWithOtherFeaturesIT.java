@@ -1,0 +1,127 @@
+package dev.warren;
+
+import static dev.warren.Warehouse.awaitGap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Warehouse.Arrived;
+import dev.warren.local.Await;
+import dev.warren.messaging.Retries;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.recovery.Gap;
+import dev.warren.messaging.recovery.Gap.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class RecoveryWithOtherFeaturesIT {
+
+    @Event(value = "stock.counted.v1", ordered = true)
+    record Counted(String pallet) {}
+
+    @Event("stock.reported.v1")
+    record Reported(String pallet) {}
+
+    @Event(value = "truck.left.v1", aliases = "com.acme.TruckLeft")
+    record TruckLeft(String plate) {}
+
+    @AutoClose
+    private final Warehouse warehouse = new Warehouse();
+
+    RecoveryWithOtherFeaturesIT() throws Exception {}
+
+    @Test
+    void a_service_gets_its_own_events_once_after_a_restore_also_if_they_were_due_before_its_first_start()
+            throws Exception {
+        Supplier<WarrenBuilder> stock = () -> warehouse
+                .service()
+                .publishes(Counted.class, Reported.class)
+                .on(Arrived.class, (it, transaction) -> transaction.publish(new Counted(it.pallet())))
+                .on(Counted.class, (it, transaction) -> transaction.publish(new Reported(it.pallet())))
+                .on(Reported.class, (it, transaction) -> Workshop.store(transaction, it.pallet()));
+        Warren before = warehouse.start(stock.get());
+        warehouse.awaitExchanges(1);
+        var backup = TableBackup.of(warehouse.database);
+        warehouse.publish(new Arrived("chained"));
+        before.transact(it -> before.publishAt(Instant.now().minus(Duration.ofDays(1)), it, new Reported("overdue")));
+        warehouse.awaitDone(2);
+        before.awaitIdle(Await.LIMIT);
+        before.close();
+        backup.restore(warehouse.database);
+
+        Warren restored = warehouse.start(stock.get());
+        Gap gap = awaitGap(restored, Cause.RESTORED);
+        restored.recovery().recover(gap.id(), "alice");
+        warehouse.awaitNoGap(restored);
+
+        assertThat(warehouse.done()).containsExactlyInAnyOrder("chained", "overdue");
+        assertThat(gap.unknown()).singleElement().asString().contains("stock.reported.v1 itself");
+        restored.recovery().suspect(Instant.EPOCH);
+        assertThat(restored.recovery().gap().map(Gap::missing).orElse(0L)).isZero();
+    }
+
+    @Test
+    void a_deleted_queue_concerns_only_its_own_handler_and_parks_its_redriven_dead_letter_again() throws Exception {
+        var isFailing = new AtomicBoolean(true);
+        Supplier<WarrenBuilder> stock = () -> warehouse
+                .service()
+                .set("messaging.recovery.deliver-missed", false)
+                .retries(Arrived.class, Retries.NONE)
+                .handler("labels", Arrived.class, it -> it.nonTransactional((event, message) -> {}))
+                .handler(
+                        "shelves",
+                        Arrived.class,
+                        it -> it.concurrency(2).transactional((event, transaction) -> {
+                            if (isFailing.get()) {
+                                throw new IllegalStateException("no room");
+                            }
+                            Workshop.store(transaction, event.pallet());
+                        }));
+        Warren before = warehouse.start(stock.get());
+        warehouse.publish(new Arrived("redriven"));
+        before.awaitIdle(Await.LIMIT);
+        warehouse.awaitExchanges(2);
+        before.close();
+        warehouse.execute(
+                "insert into warren_pauses select 'stock', unnest('{labels,shelves}'::text[]), 'bob', null, now()");
+        isFailing.set(false);
+        Warren paused = warehouse.start(stock.get());
+        UUID letter =
+                UUID.fromString(warehouse.texts("select id from dead_letters").getFirst());
+        paused.deadLetters().redrive(letter, false, "bob");
+        warehouse.publish(new Arrived("queued"));
+        await().until(() -> warehouse.texts("select id from outbox").isEmpty());
+        paused.close();
+        warehouse.add(new BrokerSetup(warehouse.vhost)).delete("queues", "stock.handler.shelves.events");
+
+        Warren after = warehouse.start(stock.get());
+        Gap gap = awaitGap(after, Cause.QUEUE_REPLACED);
+
+        assertThat(gap.missingByHandler()).containsExactly(entry("stock/shelves", 1L));
+        after.recovery().recover(gap.id(), "bob");
+        after.deadLetters().redrive(Filter.PARKED, false, "bob");
+        warehouse.execute("delete from warren_pauses");
+        warehouse.awaitDone(2);
+        warehouse.awaitNoGap(after);
+        assertThat(warehouse.done()).containsExactlyInAnyOrder("redriven", "queued");
+    }
+
+    @Test
+    void a_gap_names_aliases_and_a_recent_catch_up_as_unknown() throws Exception {
+        Warren warren = warehouse.start(warehouse.stock().catchesUp().on(TruckLeft.class, (it, transaction) -> {}));
+        await().until(() -> !warehouse.texts("select at from caught_up").isEmpty());
+
+        warren.recovery().suspect(Instant.now());
+
+        assertThat(warren.recovery().gap().orElseThrow().unknown())
+                .anyMatch(it -> it.contains("an alias of truck.left.v1"))
+                .anyMatch(it -> it.contains("repeat the catch-up"));
+    }
+}
