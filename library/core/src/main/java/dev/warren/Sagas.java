@@ -137,13 +137,19 @@ public final class Sagas {
         act(instance, new SagaInput.Cancel(instance.key(), reason), "CANCEL", null, actor, reason);
     }
 
-    /** Continues an instance without its parked step, for example because the step was done by other means. */
+    /**
+     * Continues an instance without its parked step, for example because the step was done by other means. Once the
+     * pivot is sent, any step that waits can be skipped, and so can the rest of a loop.
+     */
     public void skip(String saga, Object key, String step, String note, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
         act(instance, new SagaInput.Skip(instance.key(), step), "SKIP", step, actor, note);
     }
 
-    /** Records that a step was undone by other means, and continues with the compensation of earlier steps. */
+    /**
+     * Records that a step was undone by other means, and continues with the compensation of earlier steps. For a pivot
+     * that got no answer, it records that the pivot has no effect, which fails the instance.
+     */
     public void markCompensated(String saga, Object key, String step, String note, String actor) throws SQLException {
         SagaKey instance = key(saga, key);
         act(instance, new SagaInput.MarkCompensated(instance.key(), step), "MARK_COMPENSATED", step, actor, note);

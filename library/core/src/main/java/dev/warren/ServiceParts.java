@@ -22,6 +22,7 @@ import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.RunningService;
 import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.messaging.supervision.Lifecycle.Phase;
+import dev.warren.saga.store.CommandIds;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -71,7 +72,11 @@ final class ServiceParts {
         publisher = new Publisher(
                 messages,
                 new Publisher.Declared(
-                        service.contract(), service.publishInterceptors, service.ordered(), Predecessors::name),
+                        service.contract(),
+                        service.publishInterceptors,
+                        service.ordered(),
+                        Predecessors::name,
+                        CommandIds::parse),
                 commits,
                 new CallersTransaction(
                         Schema.of(infrastructure.database()),

@@ -242,6 +242,18 @@ public final class Warren implements AutoCloseable {
         publisher.publish(transaction, event, headers, currentInvocation());
     }
 
+    /**
+     * Publishes the reply to a saga's command from outside the command's handler, for example when a person has decided.
+     * The saga then knows which step, item or iteration it answers, and ignores it if that iteration is over. Blocking and
+     * exceptions are the same as for {@link #publish(Connection, Object)}.
+     *
+     * @param command the {@linkplain MessageMetadata#id() id} of the command, which its handler has stored; it is sent
+     *     as the header {@code correlation_id}, and as the event's cause
+     */
+    public void reply(Connection transaction, UUID command, Object event) throws SQLException {
+        publish(transaction, event, Map.of(Publisher.IN_REPLY_TO, command.toString()));
+    }
+
     private @Nullable Invocation currentInvocation() {
         return engine.started()
                 .flatMap(RunningService::handlers)

@@ -27,8 +27,14 @@ record DefinitionRules<T>(SagaModel<T> saga) {
                 "has two updates whose classes have the same simple name, under which they are stored. Rename one");
     }
 
-    /** The rules that a later {@code orElse} could still satisfy. */
+    /** The rules that a later step could still satisfy. */
     void checkComplete() {
+        var names = saga.steps().stream().map(Step::name).toList();
+        saga.updateSteps()
+                .forEach((event, steps) -> steps.forEach(step -> require(
+                        names.contains(step),
+                        "limits the update %s to step %s, but its steps are %s"
+                                .formatted(event.getSimpleName(), step, names))));
         for (Step<T> step : saga.steps()) {
             require(
                     !step.flow().is(Trait.AFTER_PIVOT)
@@ -85,11 +91,12 @@ record DefinitionRules<T>(SagaModel<T> saga) {
         boolean starts = saga.starts().containsKey(event);
         boolean alsoCompletes =
                 starts && saga.steps().stream().anyMatch(it -> it.action() == null && event.equals(it.completedBy()));
+        boolean updates = saga.updates().containsKey(event);
         long uses = Math.min(answers, 1)
                 + waits
-                + (starts && !alsoCompletes ? 1 : 0)
+                + (starts && !alsoCompletes && !updates ? 1 : 0)
                 + (saga.cancellations().contains(event) ? 1 : 0)
-                + (saga.updates().containsKey(event) ? 1 : 0);
+                + (updates ? 1 : 0);
         require(
                 uses == 1,
                 "uses %s twice, so a duplicate could be taken for the other use. Use two event types"

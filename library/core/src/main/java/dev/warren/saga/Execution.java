@@ -36,6 +36,11 @@ public interface Execution<T> {
         return data;
     }
 
+    /** Returns a copy of the data that a function may change in place. */
+    default T copy(T data) {
+        return data;
+    }
+
     /** Returns whether a reply or result can be stored for a later attempt. */
     default boolean canStore(Object reply) {
         return true;

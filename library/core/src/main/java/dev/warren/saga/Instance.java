@@ -89,7 +89,10 @@ final class Instance<T> {
     @Nullable
     String addToData(Step<T> step, Object result) {
         var success = step.success();
-        return success == null ? null : attempt(() -> data(success.update().apply(data(), result)));
+        return success == null
+                ? null
+                : attempt(() -> new DataChanges<>(this)
+                        .reply(step, it -> success.update().apply(it, result)));
     }
 
     void attemptOrPark(Step<T> step, Runnable function) {
@@ -126,6 +129,11 @@ final class Instance<T> {
     /** Returns the steps in order, each as often as it occurs now. */
     List<Step<T>> steps() {
         return occurrences.all(steps);
+    }
+
+    /** Returns the steps of the definition. */
+    List<Step<T>> defined() {
+        return occurrences.defined();
     }
 
     List<Step<T>> occurrences(Step<T> defined) {
@@ -190,15 +198,16 @@ final class Instance<T> {
         Instant timeout = now.plus(Objects.requireNonNullElse(step.timeout(), Duration.ZERO))
                 .plus(action instanceof Step.Call<T> ? execution.callMargin() : Duration.ZERO);
         StepState sent = get(step).sentUntil(step.timeout() == null ? null : timeout);
+        T basis = new DataChanges<>(this).dataForRequest(sent);
         switch (action) {
             case null -> {}
             case Step.Publish<T> it -> {
-                publish(it.event().apply(data()));
+                publish(it.event().apply(basis));
                 execution.commanded(events.getLast().sequence(), step.name(), sent.request());
             }
             case Step.Call<T> it -> {
                 Object request = Objects.requireNonNull(
-                        it.request().apply(data()), "The function that creates a request returned null");
+                        it.request().apply(basis), "The function that creates a request returned null");
                 int attempt = sent.round() == 0 ? sent.attempts() : sent.compensations();
                 calls.add(new SagaCall(key, step.name(), it.effect(), request, sent.round(), attempt, timeout));
             }

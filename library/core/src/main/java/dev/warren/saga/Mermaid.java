@@ -77,7 +77,7 @@ final class Mermaid<T> {
 
     private String describe(Step<T> step) {
         return label(
-                step.name() + (step.condition() == null || step.isControl() ? "" : " (conditional)"),
+                step.name() + (step.isConditional() ? " (conditional)" : ""),
                 step.describe()
                         + step.flow().reminders().stream()
                                 .map(it -> "<br/>after %s: publish %s"

@@ -23,6 +23,10 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
 
     private static final Duration LONGEST_SLEEP = Duration.ofDays(36_500);
 
+    Updates<T> updates() {
+        return new Updates<>(model, saga);
+    }
+
     /** Begins steps or compensations until the saga has to wait, or ends. */
     void advance() {
         if (saga.status == SagaStatus.COMPLETED && saga.hasStep(TO_COMPENSATE)) {
@@ -42,13 +46,18 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
             compensations.begin();
         }
         new Reminders<>(saga).forgetThoseOfEndedSteps();
+        updates().forgetKeptIfOver();
         if (saga.hasFailed() && !saga.isWaiting()) {
             end(SagaStatus.COMPENSATED, model.onFailure());
-        } else if (saga.hasStep(PARKED)) {
+        } else if (saga.hasStep(PARKED) || hasUnansweredStep()) {
             saga.status = SagaStatus.PARKED;
         } else if (saga.hasFailed()) {
             saga.status = SagaStatus.COMPENSATING;
         }
+    }
+
+    private boolean hasUnansweredStep() {
+        return saga.isCommitted() && saga.steps().stream().anyMatch(it -> it.isUnanswered(saga.get(it)));
     }
 
     /** Returns the steps of the first stage that has not begun, or the head of a loop whose iteration has ended. */
@@ -78,24 +87,50 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
     }
 
     /** An iteration that has ended is final, so its steps are forgotten. */
-    private void iterate(Step<T> head, boolean hasBegunJustNow) {
+    void forgetIteration(Step<T> head) {
         saga.steps().stream().filter(it -> head.name().equals(it.flow().loop())).forEach(it -> saga.forget(it.name()));
+    }
+
+    static <T> boolean iterates(Step<T> head, StepState state, T data) {
+        var entry = head.flow().entry();
+        return (state.attempts() > 0 || entry == null || entry.test(data))
+                && Objects.requireNonNull(head.condition()).test(data);
+    }
+
+    private void iterate(Step<T> head, boolean hasBegunJustNow) {
+        forgetIteration(head);
+        if (!updates().applyKept(head)) {
+            return;
+        }
         saga.attemptOrPark(head, () -> {
-            if (!Objects.requireNonNull(head.condition()).test(saga.data())) {
+            if (!iterates(head, saga.get(head), saga.data())) {
                 saga.set(head, SKIPPED);
             } else if (hasBegunJustNow) {
                 throw new IllegalStateException(
                         "An iteration of loop %s has waited for nothing, so the loop would never end"
                                 .formatted(head.name()));
             } else {
-                saga.set(head, saga.get(head).in(RUNNING).sentUntil(null).in(COMPLETED));
+                saga.set(head, saga.get(head).inIteration(lastIteration(head) + 1));
             }
         });
     }
 
+    /** The number is part of each idempotency key, and a step may have run in a loop that was removed since. */
+    private int lastIteration(Step<T> head) {
+        return model.removedSteps().stream()
+                .mapToInt(it -> saga.get(it).attempts())
+                .reduce(saga.get(head).attempts(), Math::max);
+    }
+
     void begin(List<Step<T>> stage) {
+        var ready = new ArrayList<Step<T>>();
+        for (Step<T> step : stage) {
+            if (updates().applyKept(step)) {
+                ready.add(step);
+            }
+        }
         var wanted = new ArrayList<Step<T>>();
-        for (Step<T> step : withItems(stage)) {
+        for (Step<T> step : ready.isEmpty() ? ready : withItems(ready)) {
             saga.attemptOrPark(step, () -> {
                 if (!isReplaced(step)
                         && (step.condition() == null || step.condition().test(saga.data()))) {
@@ -216,6 +251,8 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
         if (problem == null) {
             saga.status = status;
             saga.ended = true;
+            updates().forgetKeptIfOver();
+            new DataChanges<>(saga).forgetUnneededSnapshots();
         } else {
             saga.parkAtEnd(problem);
         }

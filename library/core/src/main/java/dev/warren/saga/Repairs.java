@@ -33,6 +33,9 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
             transition.progress().complete(step, state.reply());
         } else if (hasBegun) {
             transition.progress().send(step);
+            if (state.isRefusedAfterPivot() && saga.get(step).status() == RUNNING) {
+                new DataChanges<>(saga).keepDataForRequest(step);
+            }
         } else if (!step.flow().is(Trait.LOOP)) {
             transition.progress().begin(List.of(step));
         }
@@ -40,10 +43,15 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
 
     void skip(Step<T> step) throws RejectedException {
         StepState state = saga.get(step);
-        if (!state.isParkedBeforeCompensation()) {
+        if (!step.maySkip(state, saga.isCommitted())) {
             throw new RejectedException(
-                    "can skip a step only while that is parked and not being compensated, but %s is %s"
+                    ("can skip a step only while that is parked and not being compensated, or waits from the pivot on,"
+                                    + " but %s is %s")
                             .formatted(step.name(), state.status()));
+        }
+        transition.progress().updates().forgetKeptFor(step);
+        if (step.flow().is(Trait.LOOP)) {
+            transition.progress().forgetIteration(step);
         }
         // One that may have taken effect is still compensated if a later step fails.
         boolean wasSent = state.attempts() > 0 && !step.isControl();
@@ -55,11 +63,16 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
     }
 
     void markCompensated(Step<T> step) throws RejectedException {
-        if (!saga.get(step).isBeingCompensated()) {
-            throw new RejectedException("is not compensating step %s, which is %s"
-                    .formatted(step.name(), saga.get(step).status()));
+        StepState state = saga.get(step);
+        if (!step.mayMarkCompensated(state)) {
+            throw new RejectedException(
+                    "is not compensating step %s, which is %s".formatted(step.name(), state.status()));
         }
-        transition.compensations().confirmed(step);
+        if (state.isBeingCompensated()) {
+            transition.compensations().confirmed(step);
+        } else {
+            transition.progress().refuse(step, step.name() + " was given up by an operator");
+        }
     }
 
     /** @param skipsEvent whether the instance ends without its final event; otherwise that is tried again */

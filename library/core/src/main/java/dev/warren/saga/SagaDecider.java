@@ -63,7 +63,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         if (start != null) {
             T data = Objects.requireNonNull(start.apply(event), "The function of startsOn(…) returned null");
             String key = SagaModel.keyText(model.name(), model.key().apply(data));
-            return stepsByReply.containsKey(event.getClass())
+            return stepsByReply.containsKey(event.getClass()) || model.updates().containsKey(event.getClass())
                     ? new SagaInput.StartedBy(key, data, event)
                     : new Start(key, data);
         }
@@ -213,8 +213,8 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             List<Step<T>> asked = guessSteps(saga, event);
             if (asked.size() > 1 || !saga.execution.guessesStep()) {
                 throw new RejectedException(
-                        ("cannot tell which step a %s answers. Publish it from the handler of the command, or set its"
-                                        + " correlation_id to the command's message_id")
+                        ("cannot tell which step a %s answers. Publish it from the handler of the command, or later with"
+                                        + " reply(…) and the command's id. Other clients set correlation_id to that id")
                                 .formatted(type.getSimpleName()));
             }
             for (Step<T> it : asked) {

@@ -63,6 +63,7 @@ public final class SagaDefinition<T> {
     private final Set<String> removedSteps = new HashSet<>();
     private final NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations = new TreeMap<>();
     private final Map<Class<?>, BiFunction<T, Object, T>> updates = new LinkedHashMap<>();
+    private final Map<Class<?>, Set<String>> updateSteps = new HashMap<>();
     private SagaModel.@Nullable Ending<T> onSuccess;
     private SagaModel.@Nullable Ending<T> onFailure;
     private Duration retention = Rules.DEFAULT_RETENTION;
@@ -200,17 +201,56 @@ public final class SagaDefinition<T> {
     }
 
     /**
+     * Runs the sleep or loop that was added last only if the condition holds when the saga reaches it. For any other step,
+     * use {@link StepBuilder#when}.
+     */
+    public SagaDefinition<T> when(Predicate<? super T> condition) {
+        int index = stages.size() - 1;
+        while (index >= 0 && stages.get(index).getFirst().flow().loop() != null) {
+            index--;
+        }
+        require(
+                index >= 0 && stages.get(index).getFirst().isControl(),
+                "has when(…), which must follow a sleep or a loop. For a step, call it on the step's builder");
+        int position = index;
+        Step<T> step = stages.get(position).getFirst();
+        require(!step.isConditional(), "has when(…) twice for %s. Combine the conditions".formatted(step.name()));
+        Step<T> conditional = step.flow().is(Trait.LOOP)
+                ? step.with(step.name(), step.flow().enteredIf(condition))
+                : Step.control(step.name(), condition, step.flow());
+        return with(it -> it.stages.set(position, List.of(conditional)));
+    }
+
+    /**
      * Changes the data when an event arrives while the instance is running. An event that arrives before the start is kept
      * for it, and one that arrives after a failure or the end is ignored. If the function throws, the event is retried and
      * becomes a dead letter.
+     *
+     * <p>The event becomes a dead letter at once if it would change the request, condition or list of a step that has
+     * begun outside a loop. A step that only publishes and has no compensation does not count, nor does a request that
+     * is the whole data. In any case, the attempts and the compensation of a step that has begun do not see the update.
      */
     public <E> SagaDefinition<T> updatesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
         require(!updates.containsKey(event), "already has updatesOn(%s.class, …)".formatted(event.getSimpleName()));
         return with(it -> it.updates.put(event, (data, value) -> update.apply(data, event.cast(value))));
     }
 
-    /** Starts an instance when an event arrives, unless an instance with the same key has already started. A step that only
-     * waits may complete on the same event. */
+    /**
+     * Like {@link #updatesOn(Class, BiFunction)}, but only while the instance waits in one of the named steps or loops.
+     * An event is kept until the instance reaches one of them, and is ignored if it has passed them all. It may change
+     * what the steps before the first of them have requested, but not their lists.
+     */
+    public <E> SagaDefinition<T> updatesOn(
+            Class<E> event, BiFunction<T, ? super E, T> update, String step, String... moreSteps) {
+        var steps = new HashSet<>(List.of(moreSteps));
+        steps.add(step);
+        return updatesOn(event, update).with(it -> it.updateSteps.put(event, Set.copyOf(steps)));
+    }
+
+    /**
+     * Starts an instance when an event arrives, unless an instance with the same key has already started. The same event
+     * may then also {@linkplain #updatesOn update} the instance, or complete a step that only waits.
+     */
     public <E> SagaDefinition<T> startsOn(Class<E> event, Function<? super E, ? extends T> data) {
         return with(it -> it.starts.put(event, value -> data.apply(event.cast(value))));
     }
@@ -346,7 +386,8 @@ public final class SagaDefinition<T> {
                 Map.copyOf(renamedSteps),
                 Set.copyOf(removedSteps),
                 Collections.unmodifiableNavigableMap(dataMigrations),
-                Collections.unmodifiableMap(updates));
+                Collections.unmodifiableMap(updates),
+                Map.copyOf(updateSteps));
     }
 
     private SagaDefinition<T> with(Consumer<SagaDefinition<T>> change) {
@@ -359,6 +400,7 @@ public final class SagaDefinition<T> {
         copy.removedSteps.addAll(removedSteps);
         copy.dataMigrations.putAll(dataMigrations);
         copy.updates.putAll(updates);
+        copy.updateSteps.putAll(updateSteps);
         copy.onSuccess = onSuccess;
         copy.onFailure = onFailure;
         copy.retention = retention;

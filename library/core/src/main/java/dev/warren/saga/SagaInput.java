@@ -21,7 +21,7 @@ public sealed interface SagaInput {
     /** A reply has arrived. */
     record Received(String key, Object event) implements SagaInput {}
 
-    /** An event has arrived that starts the instance unless it has started, and that also completes a step. */
+    /** An event has arrived that starts the instance unless it has started, and that also updates it or completes a step. */
     record StartedBy(String key, Object data, Object event) implements SagaInput {}
 
     /** A reply to the command of this step has arrived. Use it if several steps, items or iterations share its class. */
@@ -51,10 +51,10 @@ public sealed interface SagaInput {
     /** An operator sends a waiting step, or its compensation, again. */
     record Retry(String key, String step) implements SagaInput {}
 
-    /** An operator continues without a parked step. */
+    /** An operator continues without a parked step, or without one that waits from the pivot on. */
     record Skip(String key, String step) implements SagaInput {}
 
-    /** An operator has undone a step by other means. */
+    /** An operator has undone a step by other means, or has made sure that an unanswered pivot has no effect. */
     record MarkCompensated(String key, String step) implements SagaInput {}
 
     /**

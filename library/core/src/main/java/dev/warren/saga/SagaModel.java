@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param renamedSteps the current name of a step, by its former name
  * @param dataMigrations by the version that they produce
  * @param updates the events that change the data, each with its function
+ * @param updateSteps the names of the steps to which an update is limited, for each update that is
  */
 @API(status = INTERNAL)
 public record SagaModel<T>(
@@ -43,7 +44,43 @@ public record SagaModel<T>(
         Map<String, String> renamedSteps,
         Set<String> removedSteps,
         NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
-        Map<Class<?>, BiFunction<T, Object, T>> updates) {
+        Map<Class<?>, BiFunction<T, Object, T>> updates,
+        Map<Class<?>, Set<String>> updateSteps) {
+
+    public SagaModel(
+            String name,
+            Class<T> type,
+            Function<? super T, ?> key,
+            List<List<Step<T>>> stages,
+            Map<Class<?>, Function<Object, T>> starts,
+            Set<Class<?>> cancellations,
+            Map<Class<?>, Function<Object, ?>> correlations,
+            @Nullable Ending<T> onSuccess,
+            @Nullable Ending<T> onFailure,
+            Duration retention,
+            Function<? super T, ?> person,
+            Map<String, String> renamedSteps,
+            Set<String> removedSteps,
+            NavigableMap<Integer, Consumer<ObjectNode>> dataMigrations,
+            Map<Class<?>, BiFunction<T, Object, T>> updates) {
+        this(
+                name,
+                type,
+                key,
+                stages,
+                starts,
+                cancellations,
+                correlations,
+                onSuccess,
+                onFailure,
+                retention,
+                person,
+                renamedSteps,
+                removedSteps,
+                dataMigrations,
+                updates,
+                Map.of());
+    }
 
     public SagaModel(
             String name,

@@ -16,7 +16,10 @@ public enum SagaStatus {
     RUNNING,
     /** A step failed or the instance was cancelled, and compensations are in progress. */
     COMPENSATING,
-    /** A function of the definition has thrown or a compensation keeps failing, and an operator has to act. */
+    /**
+     * A function of the definition has thrown, a compensation keeps failing, or a step from the pivot on is refused or
+     * gets no answer. An operator has to act, unless that step is still answered.
+     */
     PARKED,
     COMPLETED,
     /** Every step that may have taken effect was compensated. A late success returns it to {@link #COMPENSATING}. */

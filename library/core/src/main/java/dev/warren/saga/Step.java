@@ -151,6 +151,35 @@ public record Step<T>(
         return isCall() || success != null;
     }
 
+    /** Returns whether the step has its {@code when(…)}. The condition of a loop's head is that of each iteration. */
+    public boolean isConditional() {
+        return (flow.is(StepFlow.Trait.LOOP) ? flow.entry() : condition) != null;
+    }
+
+    /** Returns whether the step is retried without limit, and has been silent for too long to go unreported. */
+    public boolean isUnanswered(StepState state) {
+        int failed = state.sent() ? state.attempts() - 1 : state.attempts();
+        return state.status() == StepState.Status.RUNNING
+                && state.problem() != null
+                && failed > 1
+                && retries.delayAfter(failed).isEmpty();
+    }
+
+    /** @param isCommitted whether the instance has sent its pivot, so that a cancellation cannot end its waits */
+    public boolean maySkip(StepState state, boolean isCommitted) {
+        var whileWaiting = flow.is(StepFlow.Trait.LOOP) ? StepState.Status.COMPLETED : StepState.Status.RUNNING;
+        return state.isParkedBeforeCompensation() || (isCommitted && state.status() == whileWaiting);
+    }
+
+    /** Returns whether the step is being compensated, or is a pivot whose outcome is unknown after a failure. */
+    public boolean mayMarkCompensated(StepState state) {
+        return state.isBeingCompensated()
+                || (flow.is(StepFlow.Trait.PIVOT)
+                        && state.awaitsAnswer()
+                        && state.problem() != null
+                        && state.reply() == null);
+    }
+
     /** Returns the class of the event that completes the step, or null. */
     public @Nullable Class<?> completedBy() {
         return isCall() || success == null ? null : success.type();

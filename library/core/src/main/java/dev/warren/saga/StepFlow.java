@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param wakes returns the end of a sleep from the data and the time at which it begins; null for any other step
  * @param items null unless the step runs for each item of a list
  * @param loop the name of the loop that contains the step, or null
+ * @param entry for the head of a loop, what must hold once before its first iteration; or null
  */
 @ApiStatus.Internal
 public record StepFlow<T>(
@@ -26,7 +28,18 @@ public record StepFlow<T>(
         @Nullable BiFunction<T, Instant, Instant> wakes,
         List<Reminder<T>> reminders,
         @Nullable Items<T> items,
-        @Nullable String loop) {
+        @Nullable String loop,
+        @Nullable Predicate<? super T> entry) {
+
+    public StepFlow(
+            Set<Trait> traits,
+            @Nullable UnaryOperator<T> onTimeout,
+            @Nullable BiFunction<T, Instant, Instant> wakes,
+            List<Reminder<T>> reminders,
+            @Nullable Items<T> items,
+            @Nullable String loop) {
+        this(traits, onTimeout, wakes, reminders, items, loop, null);
+    }
 
     public enum Trait {
         PIVOT,
@@ -71,14 +84,18 @@ public record StepFlow<T>(
     public StepFlow<T> with(Trait trait) {
         var more = EnumSet.of(trait);
         more.addAll(traits);
-        return new StepFlow<>(more, onTimeout, wakes, reminders, items, loop);
+        return new StepFlow<>(more, onTimeout, wakes, reminders, items, loop, entry);
     }
 
     public StepFlow<T> forEach(Items<T> list) {
-        return new StepFlow<>(traits, onTimeout, wakes, reminders, list, loop);
+        return new StepFlow<>(traits, onTimeout, wakes, reminders, list, loop, entry);
     }
 
     public StepFlow<T> in(String name) {
-        return new StepFlow<>(traits, onTimeout, wakes, reminders, items, name);
+        return new StepFlow<>(traits, onTimeout, wakes, reminders, items, name, entry);
+    }
+
+    StepFlow<T> enteredIf(Predicate<? super T> condition) {
+        return new StepFlow<>(traits, onTimeout, wakes, reminders, items, loop, condition);
     }
 }

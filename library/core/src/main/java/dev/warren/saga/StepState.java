@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.time.Duration;
 import java.time.Instant;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     its call waits for a free place
  * @param reply the event or result that will complete the step; it arrived early, or its function has thrown
  * @param problem the reason of an early refusal, the last failure of the compensation, or the stack trace of a function
+ * @param snapshots for Warren's own use
  * @since 0.1.0
  */
 @API(status = STABLE)
@@ -31,9 +33,41 @@ public record StepState(
         boolean sent,
         @Nullable Instant due,
         @Nullable Object reply,
-        @Nullable String problem) {
+        @Nullable String problem,
+        Snapshots snapshots) {
 
     static final StepState PENDING = new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null);
+
+    public StepState(
+            Status status,
+            int attempts,
+            boolean succeeded,
+            int round,
+            int compensations,
+            boolean sent,
+            @Nullable Instant due,
+            @Nullable Object reply,
+            @Nullable String problem) {
+        this(status, attempts, succeeded, round, compensations, sent, due, reply, problem, Snapshots.NONE);
+    }
+
+    /**
+     * Earlier versions of the saga's data that a step still needs. Null stands for the current data.
+     *
+     * @param request from which every attempt of the open action or compensation is created
+     * @param compensation from which the next compensation is created
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public record Snapshots(
+            @Nullable Object request, @Nullable Object compensation) {
+
+        public static final Snapshots NONE = new Snapshots(null, null);
+
+        Snapshots withRequest(@Nullable Object data) {
+            return data == null && compensation == null ? NONE : new Snapshots(data, compensation);
+        }
+    }
 
     /** The names are stored. */
     public enum Status {
@@ -60,7 +94,10 @@ public record StepState(
 
     /** Returns this state with another status and no timer. */
     StepState in(Status next) {
-        return new StepState(next, attempts, succeeded, round, compensations, false, null, reply, problem);
+        Snapshots needed = next == Status.PENDING || next == Status.SKIPPED
+                ? Snapshots.NONE
+                : next.isWaiting() ? snapshots : snapshots.withRequest(null);
+        return new StepState(next, attempts, succeeded, round, compensations, false, null, reply, problem, needed);
     }
 
     /** Returns whether the step's next attempt is a call that waits for a free place. */
@@ -116,47 +153,99 @@ public record StepState(
         return new StepState(status, attempts, succeeded, round, compensations + 1, sent, due, reply, problem);
     }
 
+    /** Returns whether it is parked by a refusal. The request that an operator sends after that has a snapshot. */
+    boolean isRefusedAfterPivot() {
+        return isParkedBeforeCompensation() && compensations > 0 && reply == null && snapshots.request() == null;
+    }
+
+    /** Returns whether the content of the step's request is fixed. */
+    boolean hasBegun() {
+        return (status == Status.RUNNING || attempts > 0 || succeeded) && !isRefusedAfterPivot();
+    }
+
+    StepState with(Snapshots next) {
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, problem, next);
+    }
+
+    /** For the head of a loop. */
+    StepState inIteration(int number) {
+        return new StepState(Status.COMPLETED, number, false, 0, 0, false, null, null, null);
+    }
+
     /** Takes back an attempt whose call did not start. */
     StepState unsent() {
         return status == Status.RUNNING
-                ? new StepState(status, attempts - 1, succeeded, round, compensations, false, null, reply, problem)
-                : new StepState(status, attempts, succeeded, round, compensations - 1, false, null, reply, problem);
+                ? new StepState(
+                        status, attempts - 1, succeeded, round, compensations, false, null, reply, problem, snapshots)
+                : new StepState(
+                        status, attempts, succeeded, round, compensations - 1, false, null, reply, problem, snapshots);
     }
 
     StepState withDue(Instant time) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, time, reply, problem);
+        return new StepState(status, attempts, succeeded, round, compensations, sent, time, reply, problem, snapshots);
     }
 
     StepState attemptAt(Instant time) {
-        return new StepState(status, attempts, succeeded, round, compensations, false, time, reply, problem);
+        return new StepState(status, attempts, succeeded, round, compensations, false, time, reply, problem, snapshots);
     }
 
     /** Counts an attempt of the action or, while the step is being compensated, of the compensation. */
     StepState sentUntil(@Nullable Instant timeout) {
         return status == Status.RUNNING
-                ? new StepState(status, attempts + 1, succeeded, round, compensations, true, timeout, reply, problem)
-                : new StepState(status, attempts, succeeded, round, compensations + 1, true, timeout, reply, problem);
+                ? new StepState(
+                        status, attempts + 1, succeeded, round, compensations, true, timeout, reply, problem, snapshots)
+                : new StepState(
+                        status,
+                        attempts,
+                        succeeded,
+                        round,
+                        compensations + 1,
+                        true,
+                        timeout,
+                        reply,
+                        problem,
+                        snapshots);
     }
 
     StepState withSuccess() {
-        return new StepState(status, attempts, true, round, compensations, sent, due, null, null);
+        return new StepState(status, attempts, true, round, compensations, sent, due, null, null, snapshots);
     }
 
     StepState nextRound() {
-        return new StepState(Status.COMPENSATING, attempts, succeeded, round + 1, 0, false, null, null, null);
+        return new StepState(
+                Status.COMPENSATING,
+                attempts,
+                succeeded,
+                round + 1,
+                0,
+                false,
+                null,
+                null,
+                null,
+                snapshots.withRequest(null));
     }
 
     StepState withReply(Object early) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, early, null);
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, early, null, snapshots);
     }
 
     StepState withProblem(@Nullable String text) {
-        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, text);
+        return new StepState(status, attempts, succeeded, round, compensations, sent, due, reply, text, snapshots);
     }
 
     StepState postponed(Duration by) {
         return due == null
                 ? this
-                : new StepState(status, attempts, succeeded, round, compensations, sent, due.plus(by), reply, problem);
+                : new StepState(
+                        status,
+                        attempts,
+                        succeeded,
+                        round,
+                        compensations,
+                        sent,
+                        due.plus(by),
+                        reply,
+                        problem,
+                        snapshots);
     }
 }

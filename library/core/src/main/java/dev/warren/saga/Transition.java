@@ -11,14 +11,11 @@ import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of every saga: how one input changes an {@link Instance}. {@link Progress} then finds what follows. */
 record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress, Compensations<T> compensations) {
-
-    private static final int MOST_EARLY_UPDATES = 100;
 
     /** The input makes no sense in the instance's state. */
     static final class RejectedException extends Exception {
@@ -38,10 +35,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         }
         saga.data(data);
         saga.status = SagaStatus.RUNNING;
-        for (String name : saga.names(it -> StepNames.eventOfEarlyUpdate(it) != null)) {
-            Optional.ofNullable(saga.get(name).reply()).ifPresent(this::applyUpdate);
-            saga.forget(name);
-        }
+        progress.updates().applyKeptAtStart();
         saga.steps().forEach(this::requireValidList);
         String cancellation = saga.reason;
         if (cancellation != null) {
@@ -72,24 +66,12 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
     }
 
     void update(Object event) throws RejectedException {
-        if (saga.status == SagaStatus.NOT_STARTED) {
-            int kept =
-                    saga.names(it -> StepNames.eventOfEarlyUpdate(it) != null).size();
-            if (kept >= MOST_EARLY_UPDATES) {
-                throw new RejectedException("has not started, and keeps at most %s updates until then".formatted(kept));
-            }
-            saga.set(StepNames.earlyUpdate(kept + 1, event.getClass()), StepState.PENDING.withReply(event));
-        } else if (saga.status == SagaStatus.RUNNING && !saga.ended) {
-            applyUpdate(event);
+        if (progress.updates().receive(event)) {
             saga.steps().stream()
                     .filter(it ->
                             it.flow().is(Trait.WAKES_BY_DATA) && saga.get(it).status() == RUNNING)
                     .forEach(progress::send);
         }
-    }
-
-    private void applyUpdate(Object event) {
-        saga.data(Objects.requireNonNull(model.updates().get(event.getClass())).apply(saga.data(), event));
     }
 
     void succeeded(Step<T> step, Object result) {
@@ -217,7 +199,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         if (mayContinue(step, isTimeout) && !saga.hasFailed()) {
             saga.attemptOrPark(step, () -> {
                 if (onTimeout != null) {
-                    saga.data(onTimeout.apply(saga.data()));
+                    new DataChanges<>(saga).timeout(step, onTimeout);
                 }
                 saga.set(step, TO_COMPENSATE);
             });

@@ -2,17 +2,23 @@ package dev.warren.saga;
 
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.saga.store.JsonCodec;
+import dev.warren.saga.store.Program;
+import dev.warren.saga.store.StepsProgram;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Passes inputs to one instance of a saga, and describes what each of them causes. */
 final class SagaRun<T> {
 
-    private final SagaDefinition<T> saga;
-    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    private SagaDefinition<T> saga;
+    Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private String key = "";
     SagaState<T> state;
     List<Object> events = List.of();
@@ -28,6 +34,53 @@ final class SagaRun<T> {
 
     String receive(Object event) {
         return input(saga.decider().toInput(event, 1));
+    }
+
+    /** Stores the instance, and reads it with a definition that then replaces the current one. */
+    SagaRun<T> release(SagaDefinition<T> next) {
+        return release(next, stored());
+    }
+
+    SagaRun<T> release(SagaDefinition<T> next, Program.Columns stored) {
+        state = program(next).read(stored);
+        saga = next;
+        return this;
+    }
+
+    SagaRun<T> restart() {
+        return release(saga);
+    }
+
+    Program.Columns stored() {
+        return program(saga).write(null, state, Map.of());
+    }
+
+    private static <T> StepsProgram<T> program(SagaDefinition<T> saga) {
+        var mapper = Jackson2Codec.defaultMapper();
+        var codec = new JsonCodec() {
+            @Override
+            public String write(Object value) throws IOException {
+                return mapper.writeValueAsString(value);
+            }
+
+            @Override
+            public <V> V read(String json, Class<V> type) throws IOException {
+                return mapper.readValue(json, type);
+            }
+        };
+        return new StepsProgram<>(saga.model(), codec, event -> null, Map.of());
+    }
+
+    String answer(String step, Object reply) {
+        return input(new SagaInput.Answered(key, step, reply));
+    }
+
+    String cancel() {
+        return input(new SagaInput.Cancel(key, "cancelled"));
+    }
+
+    String skip(String step) {
+        return input(new SagaInput.Skip(key, step));
     }
 
     /** Advances the time to the next timer and lets it expire. */

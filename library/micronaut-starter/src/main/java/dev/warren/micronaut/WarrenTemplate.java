@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import io.micronaut.transaction.exceptions.TransactionSystemException;
@@ -47,6 +48,16 @@ public final class WarrenTemplate {
     /** Like {@link #publish(Object)}, with headers; see {@link Warren#publish(Connection, Object, Map)}. */
     public void publish(Object event, Map<String, String> headers) {
         backend.publish(event, headers);
+    }
+
+    /**
+     * Publishes the reply to a saga's command from outside the command's listener, for example from a web request; see
+     * {@link Warren#reply}. Exceptions are the same as for {@link #publish(Object)}.
+     *
+     * @param command the {@linkplain dev.warren.messaging.MessageMetadata#id() id} of the command
+     */
+    public void reply(UUID command, Object event) {
+        publish(event, Map.of(Publisher.IN_REPLY_TO, command.toString()));
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.Warren;
 import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.saga.SagaDefinition;
 import java.sql.Connection;
@@ -59,6 +60,16 @@ public final class WarrenTemplate implements SmartLifecycle {
             backend.publish(event, headers);
             domainEvents.exclude(event);
         }
+    }
+
+    /**
+     * Publishes the reply to a saga's command from outside the command's listener, for example from a web request; see
+     * {@link Warren#reply}. Exceptions are the same as for {@link #publish(Object)}.
+     *
+     * @param command the {@linkplain dev.warren.messaging.MessageMetadata#id() id} of the command
+     */
+    public void reply(UUID command, Object event) {
+        publish(event, Map.of(Publisher.IN_REPLY_TO, command.toString()));
     }
 
     /**

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 /** Stores the events of the application and its handlers in the outbox, in their transactions. Thread-safe. */
 @ApiStatus.Internal
 public final class Publisher {
+
+    /** The header in which an application names the saga command that an event answers. */
+    public static final String IN_REPLY_TO = "correlation_id";
 
     /** Adds the predecessors to the message of an ordered event, in its transaction. */
     public interface Ordering {
@@ -51,16 +55,19 @@ public final class Publisher {
      * What the service has declared about the events that it publishes.
      *
      * @param ordered the classes to which the ordering applies
+     * @param commandIds returns the id if the text is that of a saga's command, and otherwise null
      */
     public record Declared(
             Contract<Object> contract,
             List<PublishInterceptor> interceptors,
             Set<Class<?>> ordered,
-            Ordering ordering) {}
+            Ordering ordering,
+            Function<String, @Nullable UUID> commandIds) {}
 
     private final EventMessages<Object> messages;
     private final Set<Class<?>> ordered;
     private final Ordering ordering;
+    private final Function<String, @Nullable UUID> commandIds;
     private final Contract<Object> contract;
     private final CommitWatcher commits;
     private final CallersTransaction checks;
@@ -92,6 +99,7 @@ public final class Publisher {
         this.messages = messages;
         this.ordered = service.ordered();
         this.ordering = service.ordering();
+        this.commandIds = service.commandIds();
         this.contract = service.contract();
         this.commits = commits;
         this.checks = checks;
@@ -139,7 +147,7 @@ public final class Publisher {
                 transaction,
                 ids.construct(now.toEpochMilli()),
                 said,
-                causation(cause),
+                causation(cause, headers),
                 trace(cause),
                 intercepted(event, headers));
         checks.write(transaction, it -> {
@@ -194,7 +202,8 @@ public final class Publisher {
             throws SQLException {
         var all = intercepted(event, headers);
         return checked(
-                transaction, it -> storeUntil(due, it, ids.generate(), event, causation(cause), trace(cause), all));
+                transaction,
+                it -> storeUntil(due, it, ids.generate(), event, causation(cause, headers), trace(cause), all));
     }
 
     /** Runs work on Warren's tables in the caller's transaction, unless that is read-only or on another database. */
@@ -204,6 +213,13 @@ public final class Publisher {
 
     private static @Nullable UUID causation(@Nullable Cause cause) {
         return cause == null ? null : cause.messageId();
+    }
+
+    /** Applications use the header for ids of their own too, and those do not replace the cause. */
+    private @Nullable UUID causation(@Nullable Cause cause, Map<String, String> headers) {
+        String named = headers.isEmpty() ? null : headers.get(IN_REPLY_TO);
+        UUID command = named == null ? null : commandIds.apply(named);
+        return command != null ? command : causation(cause);
     }
 
     private static SpanContext trace(@Nullable Cause cause) {

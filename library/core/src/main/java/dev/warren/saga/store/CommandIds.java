@@ -2,6 +2,7 @@ package dev.warren.saga.store;
 
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An id is a UUID of version 8: the 48 bits of the instance's start time, 54 bits of a hash, and a checksum.
  */
-final class CommandIds {
+@ApiStatus.Internal
+public final class CommandIds {
 
     private static final long TIME = 0xffff_ffff_ffff_0000L;
     private static final long VERSION_8 = 0x8000L;

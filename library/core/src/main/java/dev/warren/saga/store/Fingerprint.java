@@ -41,7 +41,7 @@ final class Fingerprint {
                         names(saga.consumed()),
                         names(saga.published()),
                         former,
-                        saga.retention()),
+                        saga.retention() + newerFeatures(saga)),
                 saga.steps().stream().map(Step::name).toList(),
                 former);
     }
@@ -54,6 +54,17 @@ final class Fingerprint {
                 names(saga.consumed()),
                 names(saga.published()));
         return new KnownDefinitions.Own(saga.name(), fingerprint, List.of(), Set.of());
+    }
+
+    /** Empty for a definition that an earlier version of Warren accepts, so that both give it the same fingerprint. */
+    private static String newerFeatures(SagaModel<?> saga) {
+        var features = new TreeSet<String>();
+        saga.updateSteps().forEach((event, steps) -> features.add(event.getSimpleName() + new TreeSet<>(steps)));
+        saga.updates().keySet().stream()
+                .filter(saga.starts()::containsKey)
+                .forEach(it -> features.add("starts and updates " + it.getSimpleName()));
+        saga.steps().stream().filter(it -> it.flow().entry() != null).forEach(it -> features.add("when " + it.name()));
+        return String.join("", features);
     }
 
     private static String describe(Step<?> step) {

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class KnownDefinitions {
 
+    /**
+     * A definition is registered a second time with this suffix, which marks the instances that earlier versions of
+     * Warren cannot read. Their processes then take it for a newer release, and leave only those instances to it.
+     */
+    static final String NEWEST_FORMAT = "+";
+
     private static final String REGISTER = """
             insert into /*warren.*/warren_saga_definitions values (?, ?, ?, clock_timestamp(), clock_timestamp())
             on conflict (fingerprint) do update set seen_at = excluded.seen_at returning seen_at""";
@@ -39,14 +45,20 @@ public final class KnownDefinitions {
             select other.fingerprint, saga, other.steps, other.created_at, other.created_at > own.created_at as is_newer,
                 other.seen_at > %s - interval '30 seconds' as is_running
             from /*warren.*/warren_saga_definitions as own join /*warren.*/warren_saga_definitions as other using (saga)
-            where own.fingerprint = any(?) and other.fingerprint <> own.fingerprint""";
+            where own.fingerprint = any(?) and other.fingerprint <> own.fingerprint
+                and right(other.fingerprint, 1) <> '+'""";
 
     /** @param formerSteps those that it has renamed or removed */
     public record Own(String saga, String fingerprint, List<String> steps, Set<String> formerSteps) {}
 
     /** @param unknownSteps its steps that this process would skip */
     public record Other(
-            String fingerprint, Instant createdAt, boolean isNewer, boolean isRunning, List<String> unknownSteps) {
+            String fingerprint,
+            Instant createdAt,
+            boolean isNewer,
+            boolean isRunning,
+            List<String> unknownSteps,
+            List<String> steps) {
 
         /** Completes the sentence "The instance …". */
         public String skippedSteps() {
@@ -58,12 +70,22 @@ public final class KnownDefinitions {
 
     private final Map<String, Own> own;
     private final Sql.Values fingerprints;
+    private final Sql.Values inBothFormats;
     private volatile Map<String, Other> others = Map.of();
     private volatile Instant startedAt = Instant.MIN;
 
     public KnownDefinitions(List<Own> definitions) {
         own = definitions.stream().collect(Collectors.toUnmodifiableMap(Own::saga, it -> it));
         fingerprints = Sql.array("text", definitions, Own::fingerprint);
+        inBothFormats = new Sql.Values(
+                "text",
+                definitions.stream()
+                        .flatMap(it -> inBothFormats(it.fingerprint()))
+                        .toArray());
+    }
+
+    private static Stream<String> inBothFormats(String fingerprint) {
+        return Stream.of(fingerprint, fingerprint + NEWEST_FORMAT);
     }
 
     public String fingerprint(String saga) {
@@ -84,14 +106,15 @@ public final class KnownDefinitions {
     public List<String> runningElsewhere() {
         return others.values().stream()
                 .filter(it -> it.isNewer() && it.isRunning())
-                .map(Other::fingerprint)
+                .flatMap(it -> inBothFormats(it.fingerprint()))
                 .toList();
     }
 
     /** Returns whether each saga ran with this definition more recently than with any other. Call it before {@link #register}. */
     public boolean ranLast(Connection connection) throws SQLException {
         String latest = """
-                select distinct on (saga) fingerprint from /*warren.*/warren_saga_definitions order by saga, seen_at desc""";
+                select distinct on (saga) fingerprint from /*warren.*/warren_saga_definitions
+                where right(fingerprint, 1) <> '+' order by saga, seen_at desc""";
         return Sql.select(connection, latest, row -> row.text("fingerprint"))
                 .containsAll(List.of(fingerprints.elements()));
     }
@@ -102,6 +125,9 @@ public final class KnownDefinitions {
             startedAt = Sql.select(
                             transaction, REGISTER, row -> row.time("seen_at"), it.fingerprint(), it.saga(), steps)
                     .getFirst();
+            if (!it.steps().isEmpty()) {
+                Sql.select(transaction, REGISTER, row -> true, it.fingerprint() + NEWEST_FORMAT, it.saga(), steps);
+            }
         }
         read(transaction);
     }
@@ -109,7 +135,7 @@ public final class KnownDefinitions {
     /** Records that this process is running, and reads which others are. */
     public void heartbeat(Connection transaction) throws SQLException {
         keep(Sql.select(
-                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, fingerprints, fingerprints));
+                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, inBothFormats, fingerprints));
     }
 
     /** Reads the other definitions, and changes nothing. */
@@ -139,14 +165,16 @@ public final class KnownDefinitions {
 
     private Other other(Row row) throws SQLException {
         Own known = Objects.requireNonNull(own.get(row.text("saga")));
+        List<String> steps = List.of((String[]) row.columns().getArray("steps").getArray());
         return new Other(
                 row.text("fingerprint"),
                 row.time("created_at"),
                 row.flag("is_newer"),
                 row.flag("is_running"),
-                Stream.of((String[]) row.columns().getArray("steps").getArray())
+                steps.stream()
                         .filter(it -> !known.steps().contains(it)
                                 && !known.formerSteps().contains(it))
-                        .toList());
+                        .toList(),
+                steps);
     }
 }

@@ -50,7 +50,9 @@ final class QueuedCalls {
                     Sql.array(
                             "text",
                             calls,
-                            it -> String.valueOf(it.getValue().details().stamp().definition())),
+                            it -> SagaRows.storedDefinition(
+                                    it.getValue().details().progress(),
+                                    it.getValue().details().stamp())),
                     Sql.array("int8", calls, it -> it.getValue().since().toEpochMilli()));
         }
     }

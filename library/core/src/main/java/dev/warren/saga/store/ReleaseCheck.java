@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -175,8 +176,12 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             }
         }
         try {
+            Object state = program.read(columns);
+            if (writer != null && state instanceof SagaState<?> it && programs.steps(saga) != null) {
+                Objects.requireNonNull(programs.steps(saga)).requireSameLoops(it, writer.steps());
+            }
             steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
-                    .add(Objects.requireNonNullElse(program.step(program.read(columns)), ""));
+                    .add(Objects.requireNonNullElse(program.step(state), ""));
             program.requireNoLoss(columns);
             return Optional.empty();
         } catch (UnreadableStateException e) {

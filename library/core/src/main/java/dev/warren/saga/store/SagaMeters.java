@@ -4,6 +4,7 @@ import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
+import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -40,7 +41,7 @@ final class SagaMeters {
             parked.put(saga, 0L);
             Gauge.builder("warren.sagas.parked", parked, it -> it.getOrDefault(saga, 0L))
                     .description(
-                            "Saga instances that need an operator, because a function has thrown or a compensation keeps failing")
+                            "Saga instances that need an operator, because a function has thrown, a compensation keeps failing, or a step from the pivot on is refused or unanswered")
                     .tag("saga", saga)
                     .register(registry);
             ended(saga, SagaStatus.COMPLETED);
@@ -58,6 +59,7 @@ final class SagaMeters {
     void count(States.Change<StoredSaga> change) {
         StoredSaga saga = change.after();
         if (change.before() != null && change.before().status() == saga.status()) {
+            warnOfFirstFailure(change.before(), saga);
             return;
         }
         if (saga.status() == SagaStatus.COMPLETED || saga.status() == SagaStatus.COMPENSATED) {
@@ -65,15 +67,32 @@ final class SagaMeters {
         } else if (saga.status() == SagaStatus.PARKED) {
             log.error(
                     "An instance of saga {} is parked in step {} and needs an operator. Fix the cause, then retry the"
-                            + " step: {}",
+                            + " step, or do it by other means and skip it: {}",
                     saga.key().saga(),
                     saga.step(),
                     saga.state() instanceof SagaState<?> state
                             ? state.steps().values().stream()
-                                    .filter(it -> it.status() == StepState.Status.PARKED)
+                                    .filter(it -> it.status().isWaiting() && it.problem() != null)
                                     .map(StepState::problem)
                                     .collect(Collectors.joining("\n"))
                             : "");
+        }
+    }
+
+    /** The instance is parked only after a second attempt, which can take as long as the step's timeout. */
+    private static void warnOfFirstFailure(StoredSaga before, StoredSaga after) {
+        if (before.state() instanceof SagaState<?> earlier && after.state() instanceof SagaState<?> state) {
+            state.steps().forEach((name, step) -> {
+                if (step.status() == StepState.Status.RUNNING
+                        && step.problem() != null
+                        && earlier.step(name).problem() == null) {
+                    log.warn(
+                            "Step {} of saga {} has no answer. The instance has sent its pivot, so the step is retried"
+                                    + " until it is answered or an operator skips it",
+                            StepNames.base(name),
+                            after.key().saga());
+                }
+            });
         }
     }
 

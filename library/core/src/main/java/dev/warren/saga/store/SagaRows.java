@@ -112,7 +112,7 @@ final class SagaRows {
         }
         // Parsing it as JSON would be a large part of the cost of a row.
         int end = progress.indexOf('"', start + STAMP.length());
-        String definition = progress.substring(start + STAMP.length(), end);
+        String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
         UUID id = null;
         if (progress.startsWith(ID, end)) {
             start = end + ID.length();
@@ -128,11 +128,15 @@ final class SagaRows {
         return new InstanceStamp(id, definition, headers);
     }
 
+    static String storedDefinition(String progress, InstanceStamp stamp) {
+        return stamp.definition() + (StateFormat.isNewestFormat(progress) ? KnownDefinitions.NEWEST_FORMAT : "");
+    }
+
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
                 + STAMP
-                + stamp.definition()
+                + storedDefinition(progress, stamp)
                 + (stamp.id() == null ? "" : ID + stamp.id())
                 + (stamp.headers().isEmpty()
                         ? "\""

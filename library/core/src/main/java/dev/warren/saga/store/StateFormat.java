@@ -11,12 +11,22 @@ import dev.warren.saga.StepState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a {@link SagaState} to its columns and back. Steps are stored by name, and default values are left out. */
 final class StateFormat<T> {
 
+    /**
+     * Earlier versions of Warren would drop snapshots and kept updates. They read the first or the second field as the
+     * version of the data, and so cannot read an instance that begins like this.
+     */
+    private static final String NEWEST_FORMAT = "{\"version\":2147483647,\"dataVersion\":2147483647,";
+
+    final DefinitionChanges<T> changes;
     private final SagaModel<T> model;
     private final DataFormat<T> data;
     private final Map<String, Step<T>> steps = new HashMap<>();
@@ -24,6 +34,7 @@ final class StateFormat<T> {
     StateFormat(SagaModel<T> model, DataFormat<T> data) {
         this.model = model;
         this.data = data;
+        changes = new DefinitionChanges<>(model);
         model.steps().forEach(step -> steps.put(step.name(), step));
     }
 
@@ -31,7 +42,11 @@ final class StateFormat<T> {
         T value = state.data();
         String progress = DataFormat.generate(json -> {
             json.writeStartObject();
-            if (needsThisFormat(state)) {
+            if (needsNewestFormat(state)) {
+                json.writeNumberField("version", Integer.MAX_VALUE);
+                json.writeNumberField("dataVersion", Integer.MAX_VALUE);
+                json.writeNumberField("actualVersion", data.version());
+            } else if (needsThisFormat(state)) {
                 json.writeNumberField("version", Integer.MAX_VALUE);
                 json.writeNumberField("dataVersion", data.version());
             } else {
@@ -41,20 +56,58 @@ final class StateFormat<T> {
             put(json, "sequence", state.sequence());
             put(json, "ended", state.ended());
             put(json, "reason", state.reason());
+            put(json, "committed", state.status().isActive() && changes.isCommitted(state));
+            var snapshots = new SnapshotFormat(data);
             json.writeObjectFieldStart("steps");
             for (var step : state.steps().entrySet()) {
                 json.writeObjectFieldStart(StepNames.renamed(step.getKey(), formerNames));
                 write(json, step.getValue());
+                snapshots.writeReferences(json, step.getValue().snapshots());
                 json.writeEndObject();
             }
             json.writeEndObject();
+            snapshots.writeAll(json);
+            writeReminders(json, state, formerNames);
             json.writeEndObject();
         });
         return new Program.Columns(value == null ? null : data.write(value, readable), progress);
     }
 
+    private void writeReminders(JsonGenerator json, SagaState<T> state, Map<String, String> formerNames)
+            throws IOException {
+        var owners = new TreeSet<String>();
+        for (String name : state.steps().keySet()) {
+            if (StepNames.ownerOfReminder(name) != null) {
+                owners.add(StepNames.base(name));
+            }
+        }
+        if (!owners.isEmpty()) {
+            json.writeObjectFieldStart("reminders");
+            for (String owner : owners) {
+                json.writeArrayFieldStart(StepNames.renamed(owner, formerNames));
+                ReminderFormat.write(json, Objects.requireNonNull(steps.get(owner)));
+                json.writeEndArray();
+            }
+            json.writeEndObject();
+        }
+    }
+
+    static boolean isNewestFormat(String progress) {
+        return progress.startsWith(NEWEST_FORMAT);
+    }
+
+    private static boolean needsNewestFormat(SagaState<?> saga) {
+        for (var entry : saga.steps().entrySet()) {
+            if (!entry.getValue().snapshots().equals(StepState.Snapshots.NONE)
+                    || (saga.status().isActive() && StepNames.eventOfEarlyUpdate(entry.getKey()) != null)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
-     * Earlier versions of Warren would repeat a call with another idempotency key, and know neither queued calls nor parked
+     * Still earlier versions of Warren would repeat a call with another idempotency key, and know neither queued calls nor parked
      * functions. They leave an instance alone if its data has a higher version than theirs.
      */
     private boolean needsThisFormat(SagaState<T> saga) {
@@ -99,21 +152,32 @@ final class StateFormat<T> {
         }
         var status = SagaStatus.valueOf(progress.path("status").asText());
         var states = new HashMap<String, StepState>();
+        var reminders = new HashMap<String, Map<String, StepState>>();
+        List<Object> snapshots = SnapshotFormat.readAll(progress, data);
         for (var stored : progress.path("steps").properties()) {
             String name = StepNames.renamed(stored.getKey(), model.renamedSteps());
             String base = StepNames.base(name);
             Step<T> step = steps.get(base);
             String update = StepNames.eventOfEarlyUpdate(name);
             if (step != null && fits(step, name, stored.getValue())) {
-                states.put(
+                var target = StepNames.ownerOfReminder(name) == null
+                        ? states
+                        : reminders.computeIfAbsent(StepNames.base(stored.getKey()), it -> new HashMap<>());
+                target.put(
                         name,
-                        read(step.success() == null ? null : step.success().type(), stored.getValue()));
+                        read(step.success() == null ? null : step.success().type(), stored.getValue(), snapshots));
             } else if (name.equals(SagaState.END)) {
-                states.put(name, read(null, stored.getValue()));
+                states.put(name, read(null, stored.getValue(), snapshots));
             } else if (update != null) {
                 model.updates().keySet().stream()
                         .filter(it -> it.getSimpleName().equals(update))
-                        .forEach(it -> states.put(name, read(it, stored.getValue())));
+                        .forEach(it -> states.put(name, read(it, stored.getValue(), snapshots)));
+            } else if (model.removedSteps().contains(name) && wasLoop(stored.getValue())) {
+                // Its count stays, so that no iteration gets a number, and with it an idempotency key, twice.
+                int iterations = stored.getValue().path("attempts").asInt();
+                states.put(
+                        name,
+                        new StepState(StepState.Status.SKIPPED, iterations, false, 0, 0, false, null, null, null));
             } else if (status.isActive() && !model.removedSteps().contains(base)) {
                 boolean waits = stepStatus(stored.getValue()).isWaiting();
                 throw new UnreadableStateException((step == null
@@ -122,13 +186,46 @@ final class StateFormat<T> {
                         .formatted(waits ? "waits in" : "has passed", base));
             }
         }
-        return new SagaState<>(
+        reminders.forEach((owner, pending) -> states.putAll(readReminders(owner, pending, progress)));
+        var saga = new SagaState<>(
                 status,
                 columns.data() == null ? null : data.read(columns.data(), version(progress)),
                 states,
                 progress.path("reason").textValue(),
                 progress.path("ended").asBoolean(),
                 progress.path("sequence").asLong());
+        if (status.isActive()) {
+            changes.requireFit(saga, progress.path("committed").asBoolean());
+        }
+        return saga;
+    }
+
+    /** Any other step that was sent and has ended has succeeded or was given up. */
+    private static boolean wasLoop(JsonNode stored) {
+        return stored.has("attempts")
+                && !stored.has("succeeded")
+                && !stored.has("round")
+                && stepStatus(stored) != StepState.Status.RUNNING
+                && stepStatus(stored) != StepState.Status.FAILED
+                && stepStatus(stored) != StepState.Status.TO_COMPENSATE;
+    }
+
+    private Map<String, StepState> readReminders(
+            String storedOwner, Map<String, StepState> pending, JsonNode progress) {
+        Step<T> step = Objects.requireNonNull(steps.get(StepNames.renamed(storedOwner, model.renamedSteps())));
+        JsonNode written = progress.path("reminders").path(storedOwner);
+        if (!written.isMissingNode()) {
+            return ReminderFormat.relocate(step, written, pending);
+        }
+        String writer = progress.path("instance").path("definition").asText();
+        if (ReminderFormat.fit(step, pending)
+                || writer.equals(Fingerprint.of(model).fingerprint())) {
+            return pending;
+        }
+        throw new UnreadableStateException(
+                ("waits in step %s, whose reminders have changed since an earlier version of Warren scheduled them."
+                                + " Keep them until such instances have left the step")
+                        .formatted(step.name()));
     }
 
     /** Returns whether a stored name has an item or iteration exactly if the step has them. */
@@ -152,7 +249,7 @@ final class StateFormat<T> {
         return names;
     }
 
-    private StepState read(@Nullable Class<?> replyType, JsonNode node) {
+    private StepState read(@Nullable Class<?> replyType, JsonNode node, List<Object> snapshots) {
         String reply = node.path("reply").textValue();
         return new StepState(
                 stepStatus(node),
@@ -163,7 +260,8 @@ final class StateFormat<T> {
                 node.path("sent").asBoolean(),
                 node.has("due") ? Instant.ofEpochMilli(node.get("due").asLong()) : null,
                 reply == null || replyType == null ? null : data.read(reply, replyType),
-                node.path("problem").textValue());
+                node.path("problem").textValue(),
+                SnapshotFormat.readReferences(node, snapshots));
     }
 
     private static StepState.Status stepStatus(JsonNode step) {
@@ -172,11 +270,15 @@ final class StateFormat<T> {
 
     void requireNoLoss(Program.Columns columns) {
         if (columns.data() != null) {
-            data.requireNoLoss(columns.data(), version(DataFormat.parse(columns.progress())));
+            JsonNode progress = DataFormat.parse(columns.progress());
+            data.requireNoLoss(columns.data(), version(progress));
+            progress.path(SnapshotFormat.FIELD).forEach(it -> data.requireNoLoss(it.asText(), version(progress)));
         }
     }
 
     static int version(JsonNode progress) {
-        return progress.path("dataVersion").asInt(progress.path("version").asInt(1));
+        return progress.path("actualVersion")
+                .asInt(progress.path("dataVersion")
+                        .asInt(progress.path("version").asInt(1)));
     }
 }

@@ -15,9 +15,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes the calls of steps, each within its timeout and with its instance's headers. Thread-safe. */
 record StepCalls(Programs programs, SagaServices services, Clock clock) {
+
+    private static final Logger log = LoggerFactory.getLogger(StepCalls.class);
 
     /** Returns false if the effect is that of a hand-written decider. */
     boolean enqueue(SagaEngine.SagaEffect effect, Executor threads, Runnable perform, Consumer<Command> decider) {
@@ -65,6 +69,8 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
         int request =
                 effect.state() instanceof SagaState<?> it ? it.step(call.step()).request() : call.round();
         UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, request, effect.formerNames());
+        Object snapshot = snapshot(effect, call);
+        String snapshotBefore = snapshot == null ? null : program.data().toJson(snapshot);
         var after = new AtomicReference<String>();
         var thrown = new AtomicReference<Throwable>();
         SagaInput outcome = program.perform(call, idempotencyKey, handler -> {
@@ -91,10 +97,29 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                         || isAttempt(permit, idempotencyKey, outcome, thrown.get(), longestUndecided(effect, call))
                 ? outcome
                 : new StepsInput.Postponed(call, outcome);
+        if (snapshot != null && !program.data().toJson(snapshot).equals(snapshotBefore)) {
+            log.warn(
+                    "Effect {} of saga {} has changed its request in place. That is not stored, because the saga's data"
+                            + " has changed since the step began. Return a result instead",
+                    call.effect(),
+                    program.name());
+            if (!call.isCompensation()) {
+                return call.abandoned(StepsDecision.CHANGED_TWICE);
+            }
+        }
         String before = effect.details().data();
         return before == null || after.get() == null || before.equals(after.get())
                 ? input
                 : new StepsInput.ChangingCall(call, input, before, after.get());
+    }
+
+    /** Returns the earlier data from which the request was created, or null if that is the current data. */
+    private static @Nullable Object snapshot(SagaEngine.SagaEffect effect, SagaCall call) {
+        if (!(effect.state() instanceof SagaState<?> state)) {
+            return null;
+        }
+        var snapshots = state.step(call.step()).snapshots();
+        return snapshots.request() == null && call.isCompensation() ? snapshots.compensation() : snapshots.request();
     }
 
     /** Reports the outcome to the circuit breaker, and blocks until that has decided about a failure. */

@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 /** One decision of a saga with steps in a running service. Not thread-safe. */
 final class StepsDecision<T> implements Execution<T> {
 
+    static final String CHANGED_TWICE = "its call changed the data in place while another step changed it too";
+
     private static final Logger log = LoggerFactory.getLogger(StepsDecision.class);
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
@@ -36,6 +38,7 @@ final class StepsDecision<T> implements Execution<T> {
     private final String key;
     private final Map<String, String> formerNames;
     private final Predicate<String> hasPlace;
+    private final RowDetails row;
     private final int storedLength;
     private @Nullable SagaState<T> state;
     private @Nullable String json;
@@ -50,7 +53,7 @@ final class StepsDecision<T> implements Execution<T> {
     /** @param hasPlace whether a call of an effect can be made now */
     @SuppressWarnings("unchecked") // the program has read the state
     StepsDecision(StepsProgram<T> program, String key, @Nullable StoredSaga stored, Predicate<String> hasPlace) {
-        RowDetails row = stored == null ? RowDetails.NONE : stored.details();
+        row = stored == null ? RowDetails.NONE : stored.details();
         this.program = program;
         this.key = key;
         this.hasPlace = hasPlace;
@@ -171,8 +174,7 @@ final class StepsDecision<T> implements Execution<T> {
             return decide(call.outcome(), now);
         }
         if (!call.before().equals(json)) {
-            return decide(
-                    call.call().abandoned("its call changed the data in place while another step changed it too"), now);
+            return decide(call.call().abandoned(CHANGED_TWICE), now);
         }
         json = call.after();
         var changed = new SagaState<>(
@@ -219,7 +221,18 @@ final class StepsDecision<T> implements Execution<T> {
 
     @Override
     public T restore(T data) {
-        return json == null ? data : program.data().read(json, program.model().type());
+        if (json == null) {
+            return data;
+        }
+        // The stored JSON may still need its migrations.
+        return json.equals(row.data())
+                ? program.data().read(json, StateFormat.version(DataFormat.parse(row.progress())))
+                : program.data().read(json, program.model().type());
+    }
+
+    @Override
+    public T copy(T data) {
+        return program.data().read(program.data().toJson(data), program.model().type());
     }
 
     @Override

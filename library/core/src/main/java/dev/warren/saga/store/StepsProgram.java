@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +78,11 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         return decider.isCommitted(state)
                 && state.steps().values().stream()
                         .anyMatch(it -> it.status() == StepState.Status.RUNNING && it.sent() && it.problem() != null);
+    }
+
+    /** @throws UnreadableStateException if a step has moved between loops since the definition with these steps */
+    void requireSameLoops(SagaState<?> state, List<String> formerSteps) {
+        format.changes.requireSameLoops(state, formerSteps);
     }
 
     Set<String> queuedFor(SagaState<?> state) {

@@ -1,0 +1,151 @@
+package dev.warren.saga;
+
+import dev.warren.saga.StepState.Snapshots;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the data of an instance without changing what its steps have requested. A step gets a {@link Snapshots
+ * snapshot} of the data only when a change concerns it. The items of a list get theirs together and share them, so the
+ * stored state does not grow with the square of their number.
+ */
+@SuppressWarnings("ReferenceEquality") // a version of the data is identified by its object
+record DataChanges<T>(Instance<T> saga) {
+
+    /** Returns the data from which a step creates the next attempt of its action or compensation. */
+    T dataForRequest(StepState state) {
+        T current = state.round() > 0 ? or(state.snapshots().compensation(), saga.data()) : saga.data();
+        return or(state.snapshots().request(), current);
+    }
+
+    void keepDataForRequest(Step<T> step) {
+        StepState state = saga.get(step);
+        saga.set(step, state.with(state.snapshots().withRequest(saga.execution.copy(saga.data()))));
+    }
+
+    /** A compensation sees the replies of its own step, and those of others that do not change its step's request. */
+    void reply(Step<T> source, UnaryOperator<T> function) {
+        change(source, true, function);
+    }
+
+    /** The timeout of a step counts as the reply of another step. */
+    void timeout(Step<T> source, UnaryOperator<T> function) {
+        change(source, false, function);
+    }
+
+    /** The compensation of a step that has begun does not see an update. */
+    void update(T after) {
+        T before = saga.data();
+        saga.data(after);
+        if (!before.equals(after)) {
+            concerned(null).forEach(steps -> protect(steps, null, before, UnaryOperator.identity()));
+        }
+    }
+
+    private void change(Step<T> source, boolean isReply, UnaryOperator<T> function) {
+        List<List<Step<T>>> concerned = concerned(isReply ? source : null);
+        T before = saga.data();
+        saga.data(function.apply(concerned.isEmpty() ? before : saga.execution.copy(before)));
+        Map<T, T> changed = new IdentityHashMap<>();
+        changed.put(before, saga.data());
+        UnaryOperator<T> next = data -> changed.computeIfAbsent(
+                data, it -> or(Requests.<T>orNull(() -> function.apply(saga.execution.copy(it))), it));
+        for (List<Step<T>> steps : concerned) {
+            boolean isOwn = isReply
+                    && StepNames.base(source.name())
+                            .equals(StepNames.base(steps.getFirst().name()));
+            boolean isSeen = isOwn || steps.stream().noneMatch(it -> changesWhatIsUndone(it, before, next));
+            protect(steps, source, before, isSeen ? next : UnaryOperator.identity());
+        }
+    }
+
+    private boolean changesWhatIsUndone(Step<T> step, T before, UnaryOperator<T> next) {
+        T data = or(saga.get(step).snapshots().compensation(), before);
+        return step.compensation() != null && requests().changes(step.action(), data, next.apply(data));
+    }
+
+    /** Returns, for each step of the definition, its occurrences that may still send something. */
+    private List<List<Step<T>>> concerned(@Nullable Step<T> answered) {
+        var all = new ArrayList<List<Step<T>>>();
+        for (Step<T> defined : saga.defined()) {
+            var steps = new ArrayList<Step<T>>();
+            for (Step<T> step : saga.occurrences(defined)) {
+                StepState state = saga.get(step);
+                if (isSame(step, answered)
+                        ? state.snapshots().compensation() != null
+                        : state.hasBegun() && (step.compensation() != null || openAction(step) != null)) {
+                    steps.add(step);
+                }
+            }
+            if (!steps.isEmpty()) {
+                all.add(steps);
+            }
+        }
+        return all;
+    }
+
+    /** @param forCompensation returns what a compensation gets after the change, from what it got before */
+    private void protect(List<Step<T>> steps, @Nullable Step<T> source, T before, UnaryOperator<T> forCompensation) {
+        boolean changesRequest = false;
+        var requestData = new ArrayList<@Nullable T>();
+        for (Step<T> step : steps) {
+            StepState state = saga.get(step);
+            T undone = or(state.snapshots().compensation(), before);
+            T undoneNext = step.compensation() == null ? saga.data() : forCompensation.apply(undone);
+            saga.set(
+                    step,
+                    state.with(
+                            new Snapshots(state.snapshots().request(), undoneNext == saga.data() ? null : undoneNext)));
+
+            var action = isSame(step, source) || state.snapshots().request() != null ? null : openAction(step);
+            T from = state.round() > 0 ? undone : before;
+            requestData.add(action == null ? null : from);
+            changesRequest = changesRequest || requests().mayChange(action, from, dataForRequest(saga.get(step)));
+        }
+        for (int i = 0; changesRequest && i < steps.size(); i++) {
+            StepState state = saga.get(steps.get(i));
+            if (requestData.get(i) != null) {
+                saga.set(steps.get(i), state.with(state.snapshots().withRequest(requestData.get(i))));
+            }
+        }
+    }
+
+    /** Returns the action or compensation of which another attempt may follow, or null. */
+    private Step.@Nullable Action<T> openAction(Step<T> step) {
+        StepState state = saga.get(step);
+        var compensation = step.compensation();
+        if (compensation != null && state.isBeingCompensated()) {
+            return compensation.action();
+        }
+        return state.awaitsAnswer() ? step.action() : null;
+    }
+
+    /** After a completion, only the late success of a step that was given up is compensated. */
+    void forgetUnneededSnapshots() {
+        if (saga.status == SagaStatus.COMPLETED) {
+            for (String name : saga.names(it -> saga.get(it).snapshots().compensation() != null)) {
+                if (!saga.get(name).isGivenUp()) {
+                    saga.set(name, saga.get(name).with(Snapshots.NONE));
+                }
+            }
+        }
+    }
+
+    private Requests<T> requests() {
+        return new Requests<>(saga.execution);
+    }
+
+    private static boolean isSame(Step<?> step, @Nullable Step<?> other) {
+        return other != null && step.name().equals(other.name());
+    }
+
+    @SuppressWarnings("unchecked") // a snapshot is an earlier version of the data
+    private T or(@Nullable Object snapshot, T otherwise) {
+        return Objects.requireNonNullElse((T) snapshot, otherwise);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.warren.saga;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the requests that an action creates from two versions of a saga's data. */
+record Requests<T>(Execution<T> execution) {
+
+    /** Returns false only if the request stays the same, or could not be created before. */
+    boolean mayChange(Step.@Nullable Action<T> action, T before, T after) {
+        if (before.equals(after)) {
+            return false;
+        }
+        Object request = create(action, before);
+        return request != null && !request.equals(create(action, after));
+    }
+
+    /**
+     * Returns true only if the request changes. That is unknown for one that has no {@code equals}, and for the whole
+     * data, of which the receiver uses only a part.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    boolean changes(Step.@Nullable Action<T> action, T before, T after) {
+        if (!mayChange(action, before, after)) {
+            return false;
+        }
+        Object request = create(action, before);
+        return request != null
+                && request != before
+                && !(request instanceof Each)
+                && request.equals(create(action, execution.copy(before)));
+    }
+
+    private @Nullable Object create(Step.@Nullable Action<T> action, T data) {
+        return orNull(() -> switch (action) {
+            case null -> null;
+            case Step.Publish<T> it -> it.event().apply(data);
+            case Step.Call<T> it -> it.request().apply(data);
+        });
+    }
+
+    /** Runs a function of the definition for a comparison, on data that it may not have been written for. */
+    static <V> @Nullable V orNull(Supplier<? extends @Nullable V> function) {
+        try {
+            return function.get();
+        } catch (RuntimeException hasNoResultForThisData) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.warren.saga;
+
+import dev.warren.saga.StepFlow.Trait;
+import dev.warren.saga.StepState.Status;
+import dev.warren.saga.Transition.RejectedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** When an update is applied. One that arrives before the start or before its step is stored as a pending step. */
+record Updates<T>(SagaModel<T> model, Instance<T> saga) {
+
+    private static final int MOST_KEPT = 100;
+
+    /** Returns whether the update was applied now. */
+    boolean receive(Object event) throws RejectedException {
+        if (saga.status == SagaStatus.NOT_STARTED) {
+            keep(event);
+            return false;
+        }
+        if (saga.status != SagaStatus.RUNNING || saga.ended) {
+            return false;
+        }
+        Set<String> limit = limit(event);
+        boolean followsKept = kept().stream().anyMatch(it -> event(it).getClass() == event.getClass());
+        if (limit == null || (!followsKept && saga.steps().stream().anyMatch(it -> names(limit, it) && waitsIn(it)))) {
+            String conflict = apply(event);
+            if (conflict != null) {
+                throw new RejectedException(conflict);
+            }
+            return true;
+        }
+        if (saga.defined().stream().anyMatch(it -> limit.contains(it.name()) && mayReach(it))) {
+            keep(event);
+        }
+        return false;
+    }
+
+    private boolean waitsIn(Step<T> step) {
+        return saga.get(step).status() == Status.RUNNING || saga.get(step).isParkedBeforeCompensation();
+    }
+
+    private boolean mayReach(Step<T> defined) {
+        String loop =
+                defined.flow().is(Trait.LOOP) ? defined.name() : defined.flow().loop();
+        return loop != null
+                ? saga.get(loop).status() != Status.SKIPPED
+                : saga.occurrences(defined).stream()
+                        .anyMatch(it -> saga.get(it).status() == Status.PENDING || waitsIn(it));
+    }
+
+    private void keep(Object event) throws RejectedException {
+        var events = new ArrayList<>(kept().stream().map(this::event).toList());
+        if (events.size() >= MOST_KEPT) {
+            throw new RejectedException((saga.status == SagaStatus.NOT_STARTED
+                            ? "has not started, and keeps at most %s updates until then"
+                            : "has not reached the step of this update, and keeps at most %s updates until then")
+                    .formatted(MOST_KEPT));
+        }
+        events.add(event);
+        // Numbered again, because those that were applied leave gaps.
+        kept().forEach(saga::forget);
+        for (int i = 0; i < events.size(); i++) {
+            saga.set(
+                    StepNames.earlyUpdate(i + 1, events.get(i).getClass()), StepState.PENDING.withReply(events.get(i)));
+        }
+    }
+
+    void applyKeptAtStart() {
+        for (String name : kept()) {
+            if (model.stages().getFirst().stream().anyMatch(it -> isFor(it, name))) {
+                saga.data(updated(event(name)));
+                saga.forget(name);
+            }
+        }
+    }
+
+    /** To be called before a step begins. Returns false if an update has parked the step. */
+    boolean applyKept(Step<T> step) {
+        for (String name : kept()) {
+            if (isFor(step, name)) {
+                saga.attemptOrPark(step, () -> {
+                    String conflict = apply(event(name));
+                    if (conflict == null) {
+                        saga.forget(name);
+                    } else {
+                        saga.park(step, "The saga " + conflict);
+                    }
+                });
+                if (saga.get(step).status() == Status.PARKED) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** An operator who skips a step also skips the update that has parked it. */
+    void forgetKeptFor(Step<T> step) {
+        kept().stream().filter(it -> isFor(step, it)).forEach(saga::forget);
+    }
+
+    void forgetKeptIfOver() {
+        if (saga.ended || saga.hasFailed()) {
+            kept().forEach(saga::forget);
+        }
+    }
+
+    /** Returns null, or why the update was not applied, to complete the sentence "The saga …". */
+    private @Nullable String apply(Object event) {
+        T after = updated(event);
+        String conflict = new UpdateConflicts<>(saga, saga.data(), after).find(model.stages(), limit(event));
+        if (conflict != null) {
+            return ("cannot apply %s, because %s. Discard the event or cancel the instance. To ignore or allow such"
+                            + " events, name the steps in which they apply in updatesOn(…)")
+                    .formatted(event.getClass().getSimpleName(), conflict);
+        }
+        new DataChanges<>(saga).update(after);
+        return null;
+    }
+
+    private T updated(Object event) {
+        var update = Objects.requireNonNull(model.updates().get(event.getClass()));
+        return Objects.requireNonNull(
+                update.apply(saga.execution.copy(saga.data()), event),
+                "A function that updates the saga's data returned null");
+    }
+
+    private List<String> kept() {
+        return model.updates().isEmpty() ? List.of() : saga.names(it -> StepNames.eventOfEarlyUpdate(it) != null);
+    }
+
+    private Object event(String kept) {
+        return Objects.requireNonNull(saga.get(kept).reply());
+    }
+
+    private @Nullable Set<String> limit(Object event) {
+        return model.updateSteps().get(event.getClass());
+    }
+
+    private boolean isFor(Step<T> step, String kept) {
+        Set<String> limit = limit(event(kept));
+        return limit == null || names(limit, step);
+    }
+
+    private static boolean names(Set<String> limit, Step<?> step) {
+        String loop = step.flow().loop();
+        return limit.contains(StepNames.base(step.name())) || (loop != null && limit.contains(loop));
+    }
+}
