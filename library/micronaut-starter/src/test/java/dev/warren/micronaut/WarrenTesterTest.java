@@ -63,6 +63,16 @@ class WarrenTesterTest {
     }
 
     @Test
+    void a_reply_names_its_command() {
+        var command = UUID.randomUUID();
+
+        template.reply(command, new FlightBooked(id));
+
+        assertThat(warren.recorded())
+                .contains(new RecordedEvent(new FlightBooked(id), Map.of("correlation_id", "" + command), null));
+    }
+
+    @Test
     void only_what_is_committed_or_in_the_callers_transaction_is_visible() {
         template.publish(new RoomReserved(id, "open"));
         commit(() -> template.publish(new RoomReserved(id, "committed")));

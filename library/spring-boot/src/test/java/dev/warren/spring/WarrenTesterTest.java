@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -41,6 +42,19 @@ class WarrenTesterTest {
                             new RecordedEvent(new InvoiceSent("now"), Map.of("tenant", "north"), null),
                             new RecordedEvent(new InvoiceSent("later"), Map.of(), LATER));
             assertThatThrownBy(template::deadLetters).hasMessageContaining("warren.enabled is false");
+        });
+    }
+
+    @Test
+    void a_reply_names_its_command() {
+        withoutDatabase().run(context -> {
+            var command = UUID.randomUUID();
+
+            context.getBean(WarrenTemplate.class).reply(command, new InvoiceSent("Ada"));
+
+            assertThat(context.getBean(WarrenTester.class).recorded())
+                    .containsExactly(
+                            new RecordedEvent(new InvoiceSent("Ada"), Map.of("correlation_id", "" + command), null));
         });
     }
 

@@ -53,12 +53,7 @@ public final class KnownDefinitions {
 
     /** @param unknownSteps its steps that this process would skip */
     public record Other(
-            String fingerprint,
-            Instant createdAt,
-            boolean isNewer,
-            boolean isRunning,
-            List<String> unknownSteps,
-            List<String> steps) {
+            String fingerprint, Instant createdAt, boolean isNewer, boolean isRunning, List<String> unknownSteps) {
 
         /** Completes the sentence "The instance …". */
         public String skippedSteps() {
@@ -165,16 +160,25 @@ public final class KnownDefinitions {
 
     private Other other(Row row) throws SQLException {
         Own known = Objects.requireNonNull(own.get(row.text("saga")));
-        List<String> steps = List.of((String[]) row.columns().getArray("steps").getArray());
         return new Other(
                 row.text("fingerprint"),
                 row.time("created_at"),
                 row.flag("is_newer"),
                 row.flag("is_running"),
-                steps.stream()
+                steps(row).stream()
                         .filter(it -> !known.steps().contains(it)
                                 && !known.formerSteps().contains(it))
-                        .toList(),
-                steps);
+                        .toList());
+    }
+
+    /** Returns the steps of every definition in their order, by fingerprint. It also works before {@link #register}. */
+    static Map<String, List<String>> allSteps(Connection connection) throws SQLException {
+        String select = "select fingerprint, steps from /*warren.*/warren_saga_definitions";
+        return Sql.select(connection, select, row -> Map.entry(row.text("fingerprint"), steps(row))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static List<String> steps(Row row) throws SQLException {
+        return List.of((String[]) row.columns().getArray("steps").getArray());
     }
 }

@@ -118,7 +118,9 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             return new Result(List.of(), true);
         }
         var definitions = new KnownDefinitions(programs.definitions());
+        var formerSteps = new HashMap<String, List<String>>();
         if (exists(transaction, "warren_saga_definitions")) {
+            formerSteps.putAll(KnownDefinitions.allSteps(transaction));
             definitions.read(transaction);
         }
         var counts = new TreeMap<Map.Entry<String, String>, Long>(
@@ -136,7 +138,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                                     transaction,
                                     SagaRows.RELEASED,
                                     row,
-                                    it -> problem(it, definitions, steps, isStarting))
+                                    it -> problem(it, definitions, formerSteps, steps, isStarting))
                             .flatMap(it -> it)
                             .ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
                 }
@@ -157,7 +159,11 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
     }
 
     private Optional<String> problem(
-            Row row, KnownDefinitions definitions, Map<Group, Set<String>> steps, boolean isStarting)
+            Row row,
+            KnownDefinitions definitions,
+            Map<String, List<String>> formerSteps,
+            Map<Group, Set<String>> steps,
+            boolean isStarting)
             throws SQLException {
         String saga = row.text("saga");
         if (!programs.names().contains(saga)) {
@@ -166,7 +172,8 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
         var program = programs.get(saga);
         var columns = SagaRows.columns(row);
-        var writer = definitions.other(SagaRows.stamp(columns.progress()).definition());
+        String fingerprint = SagaRows.stamp(columns.progress()).definition();
+        var writer = definitions.other(fingerprint);
         if (writer != null && writer.isNewer()) {
             if (isStarting && writer.isRunning()) {
                 return Optional.empty();
@@ -177,8 +184,9 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
         try {
             Object state = program.read(columns);
-            if (writer != null && state instanceof SagaState<?> it && programs.steps(saga) != null) {
-                Objects.requireNonNull(programs.steps(saga)).requireSameLoops(it, writer.steps());
+            var stepsProgram = programs.steps(saga);
+            if (stepsProgram != null && state instanceof SagaState<?> it) {
+                stepsProgram.requireSameLoops(it, formerSteps.getOrDefault(fingerprint, List.of()));
             }
             steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
                     .add(Objects.requireNonNullElse(program.step(state), ""));
