@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class KnownDefinitions {
 
+    /**
+     * A definition is registered a second time with this suffix, which marks the instances that earlier versions of
+     * Warren cannot read. Their processes then take it for a newer release, and leave only those instances to it.
+     */
+    static final String NEWEST_FORMAT = "+";
+
     private static final String REGISTER = """
             insert into /*warren.*/warren_saga_definitions values (?, ?, ?, clock_timestamp(), clock_timestamp())
             on conflict (fingerprint) do update set seen_at = excluded.seen_at returning seen_at""";
@@ -39,7 +45,8 @@ public final class KnownDefinitions {
             select other.fingerprint, saga, other.steps, other.created_at, other.created_at > own.created_at as is_newer,
                 other.seen_at > %s - interval '30 seconds' as is_running
             from /*warren.*/warren_saga_definitions as own join /*warren.*/warren_saga_definitions as other using (saga)
-            where own.fingerprint = any(?) and other.fingerprint <> own.fingerprint""";
+            where own.fingerprint = any(?) and other.fingerprint <> own.fingerprint
+                and right(other.fingerprint, 1) <> '+'""";
 
     /** @param formerSteps those that it has renamed or removed */
     public record Own(String saga, String fingerprint, List<String> steps, Set<String> formerSteps) {}
@@ -58,12 +65,22 @@ public final class KnownDefinitions {
 
     private final Map<String, Own> own;
     private final Sql.Values fingerprints;
+    private final Sql.Values inBothFormats;
     private volatile Map<String, Other> others = Map.of();
     private volatile Instant startedAt = Instant.MIN;
 
     public KnownDefinitions(List<Own> definitions) {
         own = definitions.stream().collect(Collectors.toUnmodifiableMap(Own::saga, it -> it));
         fingerprints = Sql.array("text", definitions, Own::fingerprint);
+        inBothFormats = new Sql.Values(
+                "text",
+                definitions.stream()
+                        .flatMap(it -> inBothFormats(it.fingerprint()))
+                        .toArray());
+    }
+
+    private static Stream<String> inBothFormats(String fingerprint) {
+        return Stream.of(fingerprint, fingerprint + NEWEST_FORMAT);
     }
 
     public String fingerprint(String saga) {
@@ -84,14 +101,15 @@ public final class KnownDefinitions {
     public List<String> runningElsewhere() {
         return others.values().stream()
                 .filter(it -> it.isNewer() && it.isRunning())
-                .map(Other::fingerprint)
+                .flatMap(it -> inBothFormats(it.fingerprint()))
                 .toList();
     }
 
     /** Returns whether each saga ran with this definition more recently than with any other. Call it before {@link #register}. */
     public boolean ranLast(Connection connection) throws SQLException {
         String latest = """
-                select distinct on (saga) fingerprint from /*warren.*/warren_saga_definitions order by saga, seen_at desc""";
+                select distinct on (saga) fingerprint from /*warren.*/warren_saga_definitions
+                where right(fingerprint, 1) <> '+' order by saga, seen_at desc""";
         return Sql.select(connection, latest, row -> row.text("fingerprint"))
                 .containsAll(List.of(fingerprints.elements()));
     }
@@ -102,6 +120,9 @@ public final class KnownDefinitions {
             startedAt = Sql.select(
                             transaction, REGISTER, row -> row.time("seen_at"), it.fingerprint(), it.saga(), steps)
                     .getFirst();
+            if (!it.steps().isEmpty()) {
+                Sql.select(transaction, REGISTER, row -> true, it.fingerprint() + NEWEST_FORMAT, it.saga(), steps);
+            }
         }
         read(transaction);
     }
@@ -109,7 +130,7 @@ public final class KnownDefinitions {
     /** Records that this process is running, and reads which others are. */
     public void heartbeat(Connection transaction) throws SQLException {
         keep(Sql.select(
-                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, fingerprints, fingerprints));
+                transaction, HEARTBEAT + OTHERS.formatted("own.seen_at"), this::other, inBothFormats, fingerprints));
     }
 
     /** Reads the other definitions, and changes nothing. */
@@ -144,9 +165,20 @@ public final class KnownDefinitions {
                 row.time("created_at"),
                 row.flag("is_newer"),
                 row.flag("is_running"),
-                Stream.of((String[]) row.columns().getArray("steps").getArray())
+                steps(row).stream()
                         .filter(it -> !known.steps().contains(it)
                                 && !known.formerSteps().contains(it))
                         .toList());
+    }
+
+    /** Returns the steps of every definition in their order, by fingerprint. It also works before {@link #register}. */
+    static Map<String, List<String>> allSteps(Connection connection) throws SQLException {
+        String select = "select fingerprint, steps from /*warren.*/warren_saga_definitions";
+        return Sql.select(connection, select, row -> Map.entry(row.text("fingerprint"), steps(row))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static List<String> steps(Row row) throws SQLException {
+        return List.of((String[]) row.columns().getArray("steps").getArray());
     }
 }
