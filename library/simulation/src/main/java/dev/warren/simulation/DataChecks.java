@@ -47,16 +47,18 @@ final class DataChecks {
         }
     }
 
-    void requireSurvivesJson(@Nullable Object data) {
+    /** Returns the JSON of the data. */
+    String requireSurvivesJson(Object data) {
         String json = json(data);
-        if (data == null || (!checked.add(json + data.hashCode()))) {
-            return;
+        if (!checked.add(json + data.hashCode())) {
+            return json;
         }
         try {
             String path = difference(data, codec.read(json.getBytes(StandardCharsets.UTF_8), data.getClass()), "data");
             if (path != null) {
                 throw notJson(data, "%s has another value or type when %s is read".formatted(path, json));
             }
+            return json;
         } catch (IOException e) {
             throw notJson(data, firstLine(e));
         }

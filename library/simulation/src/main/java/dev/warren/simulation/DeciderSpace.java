@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import java.util.BitSet;
 import static dev.warren.simulation.Move.Kind.BEYOND_BOUNDS;
 import static dev.warren.simulation.Move.Kind.OPTIONAL;
 import static dev.warren.simulation.Move.Kind.RELIABLE;
@@ -62,8 +63,8 @@ final class DeciderSpace<S, I, F> implements StateSpace<DeciderWorld<S>> {
     }
 
     @Override
-    public Object key(DeciderWorld<S> world) {
-        return world;
+    public Key key(DeciderWorld<S> world) {
+        return new Key(world, new BitSet(0));
     }
 
     private DeciderWorld<S> send(DeciderWorld<S> world, Message message) {

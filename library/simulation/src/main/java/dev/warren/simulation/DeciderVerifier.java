@@ -39,7 +39,7 @@ public final class DeciderVerifier<S, I, F> {
 
     private final String name;
     private final DeciderSpace<S, I, F> space;
-    private int maxStates = Explorer.DEFAULT_MAX_STATES;
+    private int maxStates = Budget.MOST_STATES;
 
     private DeciderVerifier(String name, DeciderSpace<S, I, F> space) {
         this.name = name;
@@ -139,8 +139,21 @@ public final class DeciderVerifier<S, I, F> {
                         .formatted(space.commands.stream()
                                 .map(it -> it.getClass().getSimpleName())
                                 .toList()));
-        var result = new Explorer<>(name, space, bounds, ASSUMPTIONS)
-                .explore(maxStates, "set expiredDeadlines(…) if it retries forever. States must implement equals.");
+        var explorer = new Explorer<>(name, space, bounds, ASSUMPTIONS);
+        String described = Verification.describe(bounds, ASSUMPTIONS);
+        Verification result;
+        try {
+            result = explorer.explore(Budget.ofStates(maxStates));
+        } catch (Budget.ExceededException e) {
+            throw new AssertionError(
+                    "%s Raise maxStates(…), or set expiredDeadlines(…) if it retries forever. States must implement equals.%n%s"
+                            .formatted(e.getMessage(), described),
+                    e);
+        }
+        if (!explorer.hasSeenEnd()) {
+            throw new AssertionError(
+                    "%s is not verified: it never ends within the bounds.%n%s".formatted(name, described));
+        }
         System.out.println(result);
         return result;
     }

@@ -11,12 +11,18 @@ import org.jspecify.annotations.Nullable;
 /** Visits every state of a {@link StateSpace} breadth first, so the first path to a fault is a shortest one. */
 final class Explorer<W> {
 
-    static final int DEFAULT_MAX_STATES = 1_000_000;
-
     /** A visited state. It keeps only the way to it, from which a counterexample replays the state. */
     private static final class Node {
         final @Nullable Node parent;
         final int move;
+        final int depth;
+        final long[] options;
+
+        /** The next state that has the same facts and is not covered. */
+        @Nullable
+        Node sibling;
+
+        boolean isCovered;
 
         @Nullable
         Edge reliablyReachedFrom;
@@ -24,9 +30,25 @@ final class Explorer<W> {
         boolean hasReliableMove;
         boolean canEnd;
 
-        Node(@Nullable Node parent, int move) {
+        Node(@Nullable Node parent, int move, long[] options) {
             this.parent = parent;
             this.move = move;
+            this.options = options;
+            depth = parent == null ? 0 : parent.depth + 1;
+        }
+
+        boolean covers(Node other) {
+            for (int index = 0; index < other.options.length; index++) {
+                if (index >= options.length || (other.options[index] & ~options[index]) != 0) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        void reliablyLeadsTo(Node target) {
+            hasReliableMove = true;
+            target.reliablyReachedFrom = new Edge(this, target.reliablyReachedFrom);
         }
     }
 
@@ -40,6 +62,7 @@ final class Explorer<W> {
     private final List<Node> nodes = new ArrayList<>();
     private final Queue<Map.Entry<Node, W>> frontier = new ArrayDeque<>();
     private long transitions;
+    private long work;
     private int statesAtBound;
     private boolean hasSeenEnd;
 
@@ -51,46 +74,70 @@ final class Explorer<W> {
     }
 
     /**
-     * @param advice how to reduce the number of states
-     * @throws AssertionError for the first fault, or if there are more than {@code maxStates} states
+     * @throws AssertionError for the first fault
+     * @throws Budget.ExceededException if the search does not finish
      */
-    Verification explore(int maxStates, String advice) {
+    Verification explore(Budget budget) {
         W initial = space.initial();
-        add(space.key(initial), new Node(null, -1), initial);
+        StateSpace.Key key = space.key(initial);
+        add(key.facts(), new Node(null, -1, key.options().toLongArray()), initial);
         while (!frontier.isEmpty()) {
             var next = frontier.remove();
-            expand(next.getKey(), next.getValue());
-            if (nodes.size() > maxStates) {
-                throw new AssertionError(("%s is not verified: the search stopped at its limit of %s states, without a"
-                                + " finding so far. Raise maxStates(…), or %s%n%s")
-                        .formatted(name, maxStates, advice, Verification.describe(bounds, assumptions)));
+            if (nodes.size() > budget.states() || work > budget.work()) {
+                throw new Budget.ExceededException(name, Math.min(nodes.size(), budget.states()), next.getKey().depth);
+            }
+            if (!next.getKey().isCovered) {
+                expand(next.getKey(), next.getValue());
             }
         }
         requireEveryStateCanEnd();
         return new Verification(name, nodes.size(), transitions, statesAtBound, bounds, assumptions);
     }
 
-    private void add(Object key, Node node, W world) {
-        seen.put(key, node);
+    long work() {
+        return work;
+    }
+
+    boolean hasSeenEnd() {
+        return hasSeenEnd;
+    }
+
+    private void add(Object facts, Node node, W world) {
+        Node last = node;
+        for (Node other = seen.put(facts, node); other != null; other = other.sibling) {
+            if (!node.covers(other)) {
+                last.sibling = other;
+                last = other;
+            } else if (other.depth == node.depth) {
+                // One that is nearer to the start is still expanded, to keep the way to a fault the shortest.
+                other.isCovered = true;
+                other.reliablyLeadsTo(node);
+            }
+        }
+        last.sibling = null;
         nodes.add(node);
         frontier.add(Map.entry(node, world));
     }
 
     private void expand(Node node, W world) {
         boolean isAtBound = false;
-        List<Move<W>> moves = space.moves(world);
-        for (int index = 0; index < moves.size(); index++) {
-            if (moves.get(index).kind() == Move.Kind.BEYOND_BOUNDS) {
-                isAtBound = true;
-            } else {
-                follow(node, index, moves.get(index));
-            }
-        }
         boolean hasEnded = space.hasEnded(world);
         hasSeenEnd |= hasEnded;
+        node.canEnd = hasEnded;
+        List<Move<W>> moves = space.moves(world);
+        int cost = space.cost(world);
+        for (int index = 0; index < moves.size(); index++) {
+            Move<W> move = moves.get(index);
+            if (move.kind().isExcluded()) {
+                isAtBound = true;
+                // What lies beyond a bound is unknown, so it is no evidence that the saga is stuck.
+                node.canEnd |= move.kind() == Move.Kind.BEYOND_BOUNDS;
+            } else {
+                work += cost;
+                follow(node, index, move);
+            }
+        }
         statesAtBound += isAtBound ? 1 : 0;
-        // What lies beyond a bound is unknown, so it is no evidence that the saga is stuck.
-        node.canEnd = hasEnded || isAtBound;
     }
 
     private void follow(Node node, int index, Move<W> move) {
@@ -101,11 +148,15 @@ final class Explorer<W> {
         } catch (RuntimeException e) {
             throw failure(e, replay(node).thenFailing(index, e));
         }
-        Object key = space.key(world);
-        Node target = seen.get(key);
+        StateSpace.Key key = space.key(world);
+        var reached = new Node(node, index, key.options().toLongArray());
+        Node target = seen.get(key.facts());
+        while (target != null && !target.covers(reached)) {
+            target = target.sibling;
+        }
         if (target == null) {
-            target = new Node(node, index);
-            add(key, target, world);
+            target = reached;
+            add(key.facts(), target, world);
             try {
                 space.check(world);
             } catch (Finding finding) {
@@ -113,8 +164,7 @@ final class Explorer<W> {
             }
         }
         if (move.kind() == Move.Kind.RELIABLE) {
-            node.hasReliableMove = true;
-            target.reliablyReachedFrom = new Edge(node, target.reliablyReachedFrom);
+            node.reliablyLeadsTo(target);
         }
     }
 
@@ -137,10 +187,6 @@ final class Explorer<W> {
         }
         if (!stuck.isEmpty()) {
             throw failure(new Finding("It may never end: from this state, it can repeat forever"), stuck.getFirst());
-        }
-        if (!hasSeenEnd) {
-            throw new AssertionError("%s is not verified: it never ends within the bounds.%n%s"
-                    .formatted(name, Verification.describe(bounds, assumptions)));
         }
     }
 

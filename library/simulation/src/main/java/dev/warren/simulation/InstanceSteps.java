@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import dev.warren.saga.StepFlow;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
@@ -33,6 +34,16 @@ final class InstanceSteps<T> {
                 names -> steps.stream()
                         .map(it -> byName.computeIfAbsent(it.name(), name -> it))
                         .toList());
+    }
+
+    /** Like {@link #of}, but faster for a list whose items are known. */
+    List<Step<T>> after(StepsWorld<T> before, SagaState<T> state) {
+        for (Step<T> step : before.steps()) {
+            if (step.flow().items() != null || step.flow().is(StepFlow.Trait.LOOP)) {
+                return of(state);
+            }
+        }
+        return before.steps();
     }
 
     StepAnswers answers(Step<T> step) {

@@ -19,7 +19,17 @@ record Move<W>(
         RELIABLE,
         /** The move may never happen, like a cancellation. */
         OPTIONAL,
-        /** The move is possible, but a bound excludes it. */
-        BEYOND_BOUNDS
+        /** A bound excludes a move on which the saga may rely. */
+        BEYOND_BOUNDS,
+        /** A bound excludes an optional move. */
+        OPTIONAL_BEYOND_BOUNDS;
+
+        boolean isExcluded() {
+            return this == BEYOND_BOUNDS || this == OPTIONAL_BEYOND_BOUNDS;
+        }
+
+        Kind excludedUnless(boolean isWithinBounds) {
+            return isWithinBounds ? this : this == RELIABLE ? BEYOND_BOUNDS : OPTIONAL_BEYOND_BOUNDS;
+        }
     }
 }

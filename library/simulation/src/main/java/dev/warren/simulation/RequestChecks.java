@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import java.util.Collections;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
@@ -24,7 +25,7 @@ final class RequestChecks<T> {
 
     private final SagaModel<T> model;
     final InstanceSteps<T> instance;
-    private final DataChecks json;
+    final DataChecks json;
     private final Set<String> accepted;
     private final Set<List<?>> checked = new HashSet<>();
 
@@ -37,7 +38,9 @@ final class RequestChecks<T> {
     }
 
     /** Checks what a decision has sent. */
-    void check(SagaState<T> before, SagaState<T> after, List<Step<T>> steps) {
+    void check(SagaState<T> before, StepsWorld<T> world) {
+        SagaState<T> after = world.saga();
+        List<Step<T>> steps = world.steps();
         T data = after.data();
         for (Step<T> step : steps) {
             StepState now = after.step(step.name());
@@ -54,16 +57,18 @@ final class RequestChecks<T> {
                     step.name(),
                     isSent,
                     isCompensated,
-                    json.json(data),
+                    world.json(),
+                    now.snapshots(),
                     unanswered.stream().map(Step::name).toList()))) {
                 continue;
             }
             if (isCompensated) {
-                unanswered.forEach(other -> requireNoMissingValue(step, other, data));
+                T undone = model.type().cast(Objects.requireNonNullElse(now.snapshots().compensation(), data));
+                unanswered.forEach(other -> requireNoMissingValue(step, other, undone));
             }
             if (isSent) {
                 requireNotRepeated(step, steps.subList(0, steps.indexOf(step)), after, data);
-                unanswered.forEach(other -> requireEqualRetries(step, other, data));
+                unanswered.forEach(other -> requireNoParallelValue(step, other, data));
             }
         }
     }
@@ -71,9 +76,11 @@ final class RequestChecks<T> {
     private void requireNoMissingValue(Step<T> step, Step<T> unanswered, T data) {
         var action = Objects.requireNonNull(step.compensation()).action();
         String without = request(action, data);
+        // A function that is not pure gives another request for the same data too.
+        boolean isExact = step.equals(unanswered) && Objects.equals(without, request(action, data));
         for (String with : requestsAfter(unanswered, action, data)) {
             // Another step's reply may just as well change a value that was already there.
-            if (without != null && (step.equals(unanswered) ? !with.equals(without) : nulls(with) < nulls(without))) {
+            if (without != null && (isExact ? !with.equals(without) : nulls(with) < nulls(without))) {
                 throw finding(
                         step,
                         "The compensation of step %s passes on a value from the reply of step %s, which may never come: it sends %s instead of %s. Identify what to undo by the saga's key"
@@ -121,23 +128,43 @@ final class RequestChecks<T> {
         return span;
     }
 
-    private void requireEqualRetries(Step<T> step, Step<T> unanswered, T data) {
-        var action = Objects.requireNonNull(step.action());
-        if (step.equals(unanswered)
-                || defined(step).retries().delayAfter(1).isEmpty()
+    private void requireNoParallelValue(Step<T> step, Step<T> unanswered, T data) {
+        if (StepNames.base(step.name()).equals(StepNames.base(unanswered.name()))
                 || model.stages().stream()
                         .noneMatch(it -> it.contains(defined(step)) && it.contains(defined(unanswered)))) {
             return;
         }
-        String first = request(action, data);
-        for (String retry : requestsAfter(unanswered, action, data)) {
-            if (first != null && !retry.equals(first)) {
+        var action = Objects.requireNonNull(step.action());
+        String without = request(action, data);
+        for (String with : requestsAfter(unanswered, action, data)) {
+            if (without != null && nulls(with) < nulls(without)) {
                 throw finding(
                         step,
-                        "Step %s can repeat its %s as %s instead of %s, under the same id, because step %s runs in parallel. Put one after the other"
-                                .formatted(step.name(), action.label(), retry, first, unanswered.name()));
+                        "Step %s sends its %s as %s instead of %s, because step %s runs in parallel and has not answered. Put one after the other"
+                                .formatted(step.name(), action.label(), without, with, unanswered.name()));
             }
         }
+    }
+
+    /** Returns the record with a request that a step has sent, which must equal the earlier attempts of it. */
+    RunRecord sent(RunRecord record, Step<T> step, RunRecord.Request request) {
+        var first = record.requests().get(step.name());
+        if (first == null || first.number() != request.number()) {
+            return record.afterRequest(step.name(), request);
+        }
+        if (!Collections.disjoint(first.candidates(), request.candidates())
+                || accepted.contains(StepNames.base(step.name()))) {
+            return record;
+        }
+        List<String> earlier = first.candidates().stream().map(json::json).toList();
+        List<String> again = request.candidates().stream().map(json::json).toList();
+        if (Collections.disjoint(earlier, again)) {
+            throw finding(
+                    step,
+                    "Step %s repeats the request %s as %s, under the same id. Create it from the saga's data alone"
+                            .formatted(step.name(), earlier.getFirst(), again.getFirst()));
+        }
+        return record;
     }
 
     /** The search runs a copy with fewer retries. */
@@ -153,12 +180,7 @@ final class RequestChecks<T> {
         var requests = new ArrayList<String>();
         String before = json.json(data);
         for (SagaInput success : instance.answers(step).successes()) {
-            Object reply = switch (success) {
-                case SagaInput.Received it -> it.event();
-                case SagaInput.Answered it -> it.event();
-                case SagaInput.StartedBy it -> it.event();
-                default -> ((SagaInput.CallSucceeded) success).result();
-            };
+            Object reply = StepAnswers.payload(success);
             try {
                 Optional.ofNullable(request(
                                 action,
@@ -191,7 +213,7 @@ final class RequestChecks<T> {
         }
     }
 
-    private static Finding finding(Step<?> step, String fault) {
+    static Finding finding(Step<?> step, String fault) {
         return new Finding(
                 "%s; or, if this is intended, call accept(\"%s\")".formatted(fault, StepNames.base(step.name())));
     }

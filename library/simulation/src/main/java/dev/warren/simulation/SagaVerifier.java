@@ -40,7 +40,7 @@ import org.apiguardian.api.API;
  *         .verify();
  * }
  *
- * <p>It checks that the saga can always end, that every step that took effect is kept or compensated, that no function
+ * <p>It checks that the saga can always end or be ended by an operator, that every step that took effect is kept or compensated, that no function
  * of the definition throws, and that the final event is published exactly once. For a hand-written decider, use
  * {@link DeciderVerifier}. Not thread-safe.
  *
@@ -49,14 +49,6 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE)
 public final class SagaVerifier<T> {
-
-    private static final List<String> ASSUMPTIONS = List.of(
-            "A participant that refuses has done nothing for that attempt.",
-            "A participant acts once on the attempts of one command or call, which all have the same id.",
-            "A participant that takes effect after its compensation, or before it was asked, does answer.",
-            "A participant that never replies remembers a compensation that overtakes its command.",
-            "A compensation without compensatedOn(…) is carried out, as is any after one that was confirmed.",
-            "One compensation undoes all earlier attempts, and is harmless if there is nothing to undo.");
 
     /** Up to this many steps, a search in which all are faulty takes seconds. */
     private static final int SMALL_SAGA = 3;
@@ -67,8 +59,7 @@ public final class SagaVerifier<T> {
     private final List<Object> replies = new ArrayList<>();
     private final Map<String, List<Object>> results = new HashMap<>();
     private final Set<String> earlySteps = new LinkedHashSet<>();
-    private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants = new ArrayList<>();
-    private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants = new ArrayList<>();
+    private final Invariants<T> invariants = new Invariants<>(new ArrayList<>(), new ArrayList<>());
     private UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation = UnaryOperator.identity();
     private final Set<String> accepted = new HashSet<>();
     private EventCodec codec = SagaDeciders.defaultCodec();
@@ -77,13 +68,15 @@ public final class SagaVerifier<T> {
     private int retries = 1;
     private int iterations = 3;
     private int faultySteps;
-    private int maxStates = Explorer.DEFAULT_MAX_STATES;
+    private int updates = 1;
+    private Budget budget = Budget.DEFAULT;
+    private StepsKeys.Reduction reduction = StepsKeys.Reduction.COVERED_STATES_AND_REASONS;
 
     private SagaVerifier(SagaDefinition<T> saga, T sample) {
         this.saga = saga;
         model = saga.model();
         start = (SagaInput.Start) saga.start(sample);
-        faultySteps = model.steps().size() <= SMALL_SAGA && !has(it -> it.flow().items() != null) ? SMALL_SAGA : 2;
+        faultySteps = model.steps().size() <= SMALL_SAGA && !SearchBounds.hasList(model) ? SMALL_SAGA : 2;
     }
 
     /** Verifies a saga with the default bounds; see {@link #verify()}. */
@@ -98,7 +91,7 @@ public final class SagaVerifier<T> {
 
     /** Adds a condition that must hold in every state of an instance that has started. */
     public SagaVerifier<T> invariant(String description, Predicate<SagaState<T>> holds) {
-        invariants.add(Map.entry(description, holds));
+        invariants.always().add(Map.entry(description, holds));
         return this;
     }
 
@@ -108,7 +101,7 @@ public final class SagaVerifier<T> {
      * @param holds receives the state, and the names of the steps that are in effect at their participants
      */
     public SagaVerifier<T> atEnd(String description, BiPredicate<SagaState<T>, Set<String>> holds) {
-        endInvariants.add(Map.entry(description, holds));
+        invariants.atEnd().add(Map.entry(description, holds));
         return this;
     }
 
@@ -120,6 +113,7 @@ public final class SagaVerifier<T> {
         for (Object event : events) {
             if (!model.consumed().contains(event.getClass())
                     || (model.starts().containsKey(event.getClass())
+                            && !model.updates().containsKey(event.getClass())
                             && !has(it -> event.getClass().equals(it.completedBy())))) {
                 throw new IllegalArgumentException("%s is neither a reply nor a cancellation of saga %s"
                         .formatted(event.getClass().getName(), saga.name()));
@@ -158,7 +152,7 @@ public final class SagaVerifier<T> {
 
     /**
      * Accepts what the verifier can only suspect about a step or loop: a compensation that lacks the values of a reply, a
-     * repeated command, data that grows, or a loop without an end.
+     * repeated command, an update that contradicts it, data that grows, or a loop without an end.
      */
     public SagaVerifier<T> accept(String step) {
         accepted.add(step(step).name());
@@ -177,7 +171,7 @@ public final class SagaVerifier<T> {
         return this;
     }
 
-    /** Sets how often in a run an operator retries a step or marks it as compensated. The default is 0. */
+    /** Sets how often in a run an operator retries or skips a step, or marks it as compensated. The default is 0. */
     public SagaVerifier<T> operatorActions(int most) {
         operatorActions = requireAtLeast(0, most, "operatorActions");
         return this;
@@ -204,9 +198,28 @@ public final class SagaVerifier<T> {
         return this;
     }
 
-    /** Sets the number of states at which the verifier gives up and fails. The default is 1,000,000. */
+    /** Sets how often each class of update arrives in a run. The default is 1. */
+    public SagaVerifier<T> updates(int most) {
+        updates = requireAtLeast(1, most, "updates");
+        return this;
+    }
+
+    /**
+     * Sets the number of states at which the verifier gives up and fails. By default, it gives up after a fixed amount of
+     * work, which takes about ten seconds.
+     */
     public SagaVerifier<T> maxStates(int most) {
-        maxStates = requireAtLeast(1, most, "maxStates");
+        return budget(Budget.ofStates(requireAtLeast(1, most, "maxStates")));
+    }
+
+    SagaVerifier<T> budget(Budget most) {
+        budget = most;
+        return this;
+    }
+
+    /** Visits every distinct state, to test the reductions. */
+    SagaVerifier<T> unreduced() {
+        reduction = StepsKeys.Reduction.NONE;
         return this;
     }
 
@@ -220,116 +233,22 @@ public final class SagaVerifier<T> {
      * Explores every state within the bounds, and prints the result to standard output. It blocks until it is done.
      *
      * @throws AssertionError for a fault, with the shortest sequence that shows it as a {@link Story}; or if the search
-     *     reaches {@link #maxStates}
+     *     reaches {@link #maxStates}, with what it has covered and the bounds with which it finishes
      * @throws IllegalArgumentException if a reply or result cannot be created, or a sample reply has another key
      */
     public Verification verify() {
-        var decider = SagaDeciders.of(saga.limitRetries(retries));
-        var samples = new StepAnswers.Source(decider, start, replies, results);
-        var cancellations = new ArrayList<>(samples.inputs(model.cancellations().stream()));
-        if (isCancelled) {
-            cancellations.add(new SagaInput.Cancel(start.key(), "cancelled"));
-        }
-        var instance = new InstanceSteps<>(decider, samples, earlySteps);
-        model.steps().forEach(samples::answers);
-        ReplyMatching.check(model, model.type().cast(start.data()), start.key(), replies);
-        model.steps().forEach(this::requireRemindersInTime);
-        var data = new DataChecks(codec);
-        var loops = new LoopChecks<>(model, data);
-        var requests = new RequestChecks<>(model, instance, data, accepted);
-        var checks = new StepsChecks<>(model, invariants, endInvariants);
-        var space = new StepsSpace<>(
+        var search = new SagaSearch<>(
                 saga,
-                new StepsSpace.Bounds(retries, faultySteps, operatorActions, iterations),
-                new StepsSpace.Inputs(start, cancellations, samples.inputs(model.updates().keySet().stream())),
-                new StepsDecisions<>(model, mutation.apply(decider), data, requests, loops),
-                checks);
-        var bounds = bounds(!cancellations.isEmpty());
-        var assumptions = assumptions();
-        var found = new Explorer<>("Saga " + saga.name(), space, bounds, assumptions)
-                .explore(maxStates, "lower faultySteps(…) or retries(…). The saga's functions must also be pure.");
-        requireCompensations();
-        loops.check(!cancellations.isEmpty(), accepted);
-        if (!loops.hasCompleted()) {
-            bounds.add("The saga never completed within these bounds.");
-        }
-        checks.neverRun().forEach(step -> bounds.add("Step %s never ran with these samples.".formatted(step)));
-        var result = new Verification(
-                found.name(), found.states(), found.transitions(), found.statesAtBound(), bounds, assumptions);
+                new SagaSearch.Samples(start, replies, results, earlySteps, isCancelled),
+                new SagaSearch.Rules<>(invariants, accepted, codec, mutation));
+        var result = search.run(
+                new SearchBounds(retries, updates, iterations, operatorActions, faultySteps), budget, reduction);
         System.out.println(result);
         return result;
     }
 
-    /** The search finds a missing compensation only if the step runs with these samples and something fails later. */
-    private void requireCompensations() {
-        for (Step<T> step : model.steps()) {
-            boolean isFinal = (step.flow().is(Trait.PIVOT) || step.flow().is(Trait.AFTER_PIVOT))
-                    && !step.flow().mayBeGivenUp();
-            if (step.compensation() == null && !step.needsNoCompensation() && !isFinal) {
-                throw new AssertionError("Saga %s has a fault. Step %s has no compensation. %s."
-                        .formatted(saga.name(), step.name(), StepsChecks.ADD_COMPENSATION));
-            }
-        }
-    }
-
-    private void requireRemindersInTime(Step<T> step) {
-        Duration timeout = step.timeout();
-        boolean isEndless = (step.flow().is(Trait.PIVOT) || step.flow().is(Trait.AFTER_PIVOT))
-                && !step.flow().mayBeGivenUp();
-        for (var reminder : timeout == null || isEndless
-                ? List.<StepFlow.Reminder<T>>of()
-                : step.flow().reminders()) {
-            if (reminder.after().compareTo(RequestChecks.untilLastAttempt(step).plus(timeout)) >= 0) {
-                throw new AssertionError(
-                        "Saga %s has a fault. Step %s times out before it sends %s. Remind sooner, or wait longer."
-                                .formatted(
-                                        saga.name(),
-                                        step.name(),
-                                        reminder.type().getSimpleName()));
-            }
-        }
-    }
-
     private boolean has(Predicate<Step<T>> construct) {
         return model.steps().stream().anyMatch(construct);
-    }
-
-    private List<String> assumptions() {
-        var all = new ArrayList<>(ASSUMPTIONS);
-        if (has(it -> it.flow().is(Trait.PIVOT))) {
-            all.add(
-                    "From the pivot on, a participant refuses only if no attempt has taken effect, and then none does.");
-        }
-        if (has(it -> it.waits() && it.timeout() == null)) {
-            all.add("The event for a step with noTimeout() does arrive.");
-        }
-        return all;
-    }
-
-    private List<String> bounds(boolean hasCancellation) {
-        int steps = model.steps().size();
-        var bounds = new ArrayList<>(List.of(
-                "One instance, with the given sample data. Timers expire in any order.",
-                "Retries of each step and compensation: at most %s.".formatted(retries),
-                "Steps that time out, throw or fail to compensate in one run: %s of %s."
-                        .formatted(
-                                faultySteps >= steps && !has(it -> it.flow().items() != null)
-                                        ? "all"
-                                        : "any " + faultySteps,
-                                steps),
-                "For each step, one duplicate that the saga does not ignore, and two unanswered compensations.",
-                "Cancellation: %s. Operator actions: at most %s."
-                        .formatted(hasCancellation ? "at any time" : "never", operatorActions)));
-        if (has(it -> it.flow().items() != null)) {
-            bounds.add("Lists: the items of the samples. Each item counts as a step.");
-        }
-        if (has(it -> it.flow().is(Trait.LOOP))) {
-            bounds.add("Iterations of each loop: at most %s. Faulty steps are counted in each.".formatted(iterations));
-        }
-        if (!model.updates().isEmpty()) {
-            bounds.add("Updates: one of each class, at any time.");
-        }
-        return bounds;
     }
 
     private Step<T> step(String name) {

@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import java.util.BitSet;
 import dev.warren.messaging.Decider;
 import java.time.Instant;
 import java.util.List;
@@ -13,8 +14,20 @@ interface StateSpace<W> {
 
     W initial();
 
-    /** Returns a value that is equal for states with the same future. */
-    Object key(W world);
+    /**
+     * Identifies a state. One state covers another if it has equal facts and all of its options: it can then make the
+     * same moves and break the same rules, so the other needs no visit.
+     *
+     * @param options what may still happen but need not, such as a late answer
+     */
+    record Key(Object facts, BitSet options) {}
+
+    Key key(W world);
+
+    /** Returns a number that is roughly proportional to the time of a move from this state. */
+    default int cost(W world) {
+        return 1;
+    }
 
     List<Move<W>> moves(W world);
 

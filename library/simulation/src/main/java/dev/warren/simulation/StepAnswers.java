@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import java.util.function.UnaryOperator;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
@@ -10,6 +11,29 @@ import java.util.stream.Stream;
 
 /** The inputs with which the participant of a step can answer. A call that fails needs no sample, so it has none. */
 record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<SagaInput> confirmations) {
+
+    /** Returns the event or the result that an input carries. */
+    static Object payload(SagaInput input) {
+        return switch (input) {
+            case SagaInput.Received it -> it.event();
+            case SagaInput.Answered it -> it.event();
+            case SagaInput.StartedBy it -> it.event();
+            default -> ((SagaInput.CallSucceeded) input).result();
+        };
+    }
+
+    /** Addresses the answers of a step in a loop to one iteration. */
+    StepAnswers forOccurrence(String name) {
+        UnaryOperator<SagaInput> address = input -> switch (input) {
+            case SagaInput.Answered it -> new SagaInput.Answered(it.key(), name, it.event());
+            case SagaInput.CallSucceeded it -> new SagaInput.CallSucceeded(it.key(), name, it.result());
+            default -> input;
+        };
+        return new StepAnswers(
+                successes.stream().map(address).toList(),
+                refusals.stream().map(address).toList(),
+                confirmations);
+    }
 
     /** Uses the user's samples, and makes up the others. */
     record Source(
@@ -35,6 +59,15 @@ record StepAnswers(List<SagaInput> successes, List<SagaInput> refusals, List<Sag
 
         List<SagaInput> inputs(Stream<Class<?>> events) {
             return events.flatMap(this::samples)
+                    .map(it -> decider.toInput(it, 1))
+                    .toList();
+        }
+
+        List<SagaInput> updates(Class<?> type, UpdateSamples<?> variants) {
+            boolean isGiven = replies.stream().anyMatch(type::isInstance);
+            return samples(type)
+                    .flatMap(it -> isGiven ? Stream.of(it) : variants.of(it).stream())
+                    .filter(this::reachesInstance)
                     .map(it -> decider.toInput(it, 1))
                     .toList();
         }

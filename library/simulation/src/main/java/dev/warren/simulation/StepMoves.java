@@ -169,29 +169,34 @@ record StepMoves<T>(
     void addOperatorActions() {
         StepState state = state();
         boolean isRunning = state.status() == StepState.Status.RUNNING;
-        if (!state.status().isWaiting()) {
-            return;
-        }
-        if (!isRunning || (step.action() != null && world.saga().reason() == null)) {
+        if (state.status().isWaiting()
+                && (!isRunning || (step.action() != null && world.saga().reason() == null))) {
             addOperatorAction("is retried by an operator", new SagaInput.Retry(key, step.name()), participant());
         }
-        if (!isRunning && state.round() > 0) {
-            var mark = new SagaInput.MarkCompensated(key, step.name());
-            addOperatorAction("is undone by an operator", mark, participant().undone());
+        if (step.mayMarkCompensated(state)) {
+            // An operator who gives up the pivot has made sure that no attempt takes effect.
+            StepParticipant undone = (state.round() > 0 ? participant() : participant().answeredAll()).undone();
+            addOperatorAction("is undone by an operator", new SagaInput.MarkCompensated(key, step.name()), undone);
+        }
+        if (step.maySkip(state, decisions.instance.isCommitted(world.saga()))) {
+            addOperatorAction(
+                    "is skipped by an operator",
+                    new SagaInput.Skip(key, step.name()),
+                    state.attempts() > 0 && !step.isControl() ? participant().tookEffect() : participant());
         }
     }
 
     private void addOperatorAction(String action, SagaInput input, StepParticipant next) {
         moves.add(new Move<>(
-                mayBeFaulty ? OPTIONAL : BEYOND_BOUNDS,
+                OPTIONAL.excludedUnless(mayBeFaulty),
                 step.name(),
                 action,
                 input,
-                () -> decisions.apply(world.afterOperatorAction().with(index, next.with(FAULTY)), input)));
+                () -> decisions.apply(world.with(world.record().afterOperatorAction()).with(index, next.with(FAULTY)), input)));
     }
 
     private void addFault(Move.Kind kind, String action, SagaInput input, StepParticipant next) {
-        add(mayBeFaulty ? kind : BEYOND_BOUNDS, action, input, next.with(FAULTY));
+        add(kind.excludedUnless(mayBeFaulty), action, input, next.with(FAULTY));
     }
 
     private void add(Move.Kind kind, String action, SagaInput input, StepParticipant next) {

@@ -25,23 +25,23 @@ final class StepsChecks<T> {
             "Add compensate(…) to the step, or noCompensation() if nothing needs undoing";
 
     private final SagaModel<T> model;
-    private final List<Map.Entry<String, Predicate<SagaState<T>>>> invariants;
-    private final List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants;
+    private final Invariants<T> invariants;
     private final Set<String> neverRun = new LinkedHashSet<>();
+    private boolean hasCompleted;
 
-    StepsChecks(
-            SagaModel<T> model,
-            List<Map.Entry<String, Predicate<SagaState<T>>>> invariants,
-            List<Map.Entry<String, BiPredicate<SagaState<T>, Set<String>>>> endInvariants) {
+    StepsChecks(SagaModel<T> model, Invariants<T> invariants) {
         this.model = model;
         this.invariants = invariants;
-        this.endInvariants = endInvariants;
         model.steps().forEach(step -> neverRun.add(step.name()));
     }
 
     /** Returns the steps that have not run in any state checked so far. */
     Set<String> neverRun() {
         return neverRun;
+    }
+
+    boolean hasCompleted() {
+        return hasCompleted;
     }
 
     void check(StepsWorld<T> world) {
@@ -54,18 +54,15 @@ final class StepsChecks<T> {
         for (int index = 0; index < steps.size(); index++) {
             Step<T> step = steps.get(index);
             checkStep(step, saga, world.participants().get(index));
-            hasParkedStep |= saga.step(step.name()).status() == StepState.Status.PARKED;
+            StepState state = saga.step(step.name());
+            hasParkedStep |= state.status() == StepState.Status.PARKED || step.isUnanswered(state);
         }
         if (saga.status() == SagaStatus.PARKED && !hasParkedStep) {
             throw new Finding("It is parked although no compensation has failed");
         }
         checkFinalEvent(world);
-        if (saga.status() != SagaStatus.NOT_STARTED) {
-            invariants.forEach(it -> Finding.unless(() -> it.getValue().test(saga), it.getKey()));
-        }
-        if (saga.status() == SagaStatus.COMPLETED || saga.status() == SagaStatus.COMPENSATED) {
-            endInvariants.forEach(it -> Finding.unless(() -> it.getValue().test(saga, inEffect(world)), it.getKey()));
-        }
+        invariants.check(saga, world::inEffect);
+        hasCompleted |= saga.status() == SagaStatus.COMPLETED;
     }
 
     private void checkStep(Step<T> step, SagaState<T> saga, StepParticipant participant) {
@@ -109,7 +106,7 @@ final class StepsChecks<T> {
 
     private void checkFinalEvent(StepsWorld<T> world) {
         SagaStatus status = world.saga().status();
-        List<Class<?>> published = world.finalEvents();
+        List<Class<?>> published = world.record().finalEvents();
         boolean mustHaveOne = status == SagaStatus.COMPLETED || status == SagaStatus.COMPENSATED;
         if (published.isEmpty() && !mustHaveOne) {
             return;
@@ -129,15 +126,5 @@ final class StepsChecks<T> {
                                     : "no final event",
                             published.stream().map(Class::getSimpleName).toList()));
         }
-    }
-
-    private Set<String> inEffect(StepsWorld<T> world) {
-        var names = new LinkedHashSet<String>();
-        for (int index = 0; index < world.steps().size(); index++) {
-            if (world.participants().get(index).is(IN_EFFECT)) {
-                names.add(world.steps().get(index).name());
-            }
-        }
-        return names;
     }
 }

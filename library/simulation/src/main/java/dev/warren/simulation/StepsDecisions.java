@@ -1,5 +1,6 @@
 package dev.warren.simulation;
 
+import java.util.Optional;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.PublishedEvent;
@@ -20,19 +21,18 @@ final class StepsDecisions<T> {
     final InstanceSteps<T> instance;
     private final Decider<String, SagaState<T>, SagaInput, SagaCall> decider;
 
-    private final LoopChecks<T> loops;
     private final DataChecks data;
     private final RequestChecks<T> requests;
+    private final UpdateChecks<T> updates;
 
     StepsDecisions(
             SagaModel<T> model,
             Decider<String, SagaState<T>, SagaInput, SagaCall> decider,
-            DataChecks data,
             RequestChecks<T> requests,
-            LoopChecks<T> loops) {
+            UpdateChecks<T> updates) {
         this.instance = requests.instance;
-        this.loops = loops;
-        this.data = data;
+        this.data = requests.json;
+        this.updates = updates;
         this.requests = requests;
         this.model = model;
         this.decider = decider;
@@ -49,12 +49,9 @@ final class StepsDecisions<T> {
     StepsWorld<T> apply(StepsWorld<T> world, SagaInput input) {
         Object before =
                 input instanceof SagaInput.Start it ? it.data() : world.saga().data();
-        String json = data.json(before);
+        String json = input instanceof SagaInput.Start ? data.json(before) : world.json();
         var decision = decide(world, input);
-        if (decision instanceof Decision.Decided<SagaState<T>, SagaCall> it) {
-            data.requireUnchanged(before, json);
-            data.requireSurvivesJson(it.state().data());
-        }
+        data.requireUnchanged(before, json);
         return switch (decision) {
             case Decision.Ignored<SagaState<T>, SagaCall> ignored -> {
                 if (input instanceof SagaInput.TimedOut timer) {
@@ -63,56 +60,74 @@ final class StepsDecisions<T> {
                 }
                 yield world;
             }
-            case Decision.Contradiction<SagaState<T>, SagaCall> it ->
-                throw new Finding("It rejects a valid input: " + it.reason());
+            case Decision.Contradiction<SagaState<T>, SagaCall> it -> {
+                if (update(input) == null) {
+                    throw new Finding("It rejects a valid input: " + it.reason());
+                }
+                updates.rejected(it.reason());
+                yield world;
+            }
             case Decision.Decided<SagaState<T>, SagaCall> it -> deliver(world, input, it);
         };
     }
 
+    private @Nullable Object update(SagaInput input) {
+        Object event = input instanceof SagaInput.Received || input instanceof SagaInput.StartedBy
+                ? StepAnswers.payload(input)
+                : null;
+        return event != null && model.updates().containsKey(event.getClass()) ? event : null;
+    }
+
     private StepsWorld<T> deliver(
             StepsWorld<T> world, SagaInput input, Decision.Decided<SagaState<T>, SagaCall> decision) {
-        var events = new ArrayList<>();
-        for (PublishedEvent published : decision.published()) {
-            events.add(published.event());
-        }
-        List<Step<T>> steps = instance.of(decision.state());
+        String json = jsonAfter(world, decision.state(), input.key());
+        List<Step<T>> steps = instance.after(world, decision.state());
+        var outputs = new StepOutputs(decision);
         var participants = new StepParticipant[steps.size()];
-        Finding fault = unfinishedIteration(world, steps);
+        RunRecord record = world.record();
+        Finding fault = input instanceof SagaInput.Skip ? null : unfinishedIteration(world, steps);
         for (int index = 0; index < participants.length; index++) {
             Step<T> step = steps.get(index);
             StepState before = world.saga().step(step.name());
             StepState after = decision.state().step(step.name());
-            StepParticipant participant = participant(world, index, step);
-            participant = deliverEvents(step, before, after, events, participant);
-            for (SagaCall call : decision.effects()) {
-                if (call.step().equals(step.name())) {
-                    participant = call.isCompensation()
-                            ? participant.askedToUndo(call.round(), call.attempt())
-                            : participant.asked(call.attempt());
-                }
+            var delivery = outputs.deliver(step, before, after, participant(world, index, step));
+            for (RunRecord.Request request : delivery.requests()) {
+                record = requests.sent(record, step, request);
             }
-            participants[index] = isRedundant(participant, step, decision.state(), input.key())
-                    ? participant.withoutEarlierUndo()
-                    : participant;
+            participants[index] = isRedundant(delivery.participant(), step, decision.state(), input.key())
+                    ? delivery.participant().withoutEarlierUndo()
+                    : delivery.participant();
             if (isParkedWithoutFailure(step, before, after, input)) {
                 fault = new Finding(
                         "Step %s is parked although its compensation has not failed: %s"
                                 .formatted(step.name(), after.problem()),
                         "state.step(\"%s\").problem() == null".formatted(step.name()));
+            } else if (after.isParkedBeforeCompensation() && (after.attempts() == 0 || step.isControl())) {
+                // An exception is thrown here instead of parking a step, so the cause is an update that was kept for it.
+                updates.rejected(String.valueOf(after.problem()));
             }
         }
+        var next = new StepsWorld<>(
+                decision.state(), json, steps, List.of(participants), withFinalEvents(record, outputs.rest()), fault);
         if (fault == null) {
-            requests.check(world.saga(), decision.state(), steps);
+            requests.check(world.saga(), next);
+            Optional.ofNullable(update(input)).ifPresent(event -> updates.check(event, world, next));
         }
-        loops.observe(world.saga(), decision.state(), steps);
-        return new StepsWorld<>(
-                decision.state(),
-                steps,
-                List.of(participants),
-                world.updates(),
-                finalEvents(world, events),
-                world.operatorActions(),
-                fault);
+        return next;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // most decisions keep the data, and writing it is slow
+    private String jsonAfter(StepsWorld<T> world, SagaState<T> after, String key) {
+        T changed = after.data();
+        if (changed == null || changed == world.saga().data()) {
+            return world.json();
+        }
+        String json = data.requireSurvivesJson(changed);
+        String newKey = String.valueOf(model.key().apply(changed));
+        if (!newKey.equals(key)) {
+            throw new Finding("A function changes the key in the data from %s to %s. Keep the key".formatted(key, newKey));
+        }
+        return json;
     }
 
     @SuppressWarnings("ReferenceEquality") // each name has one object, and comparing its functions is slow
@@ -156,36 +171,6 @@ final class StepsDecisions<T> {
         return earlier.round() > 0 && decider.decide(state, success, Story.START_TIME) instanceof Decision.Ignored;
     }
 
-    /** Steps may publish events of the same class, so the counters of the step's state show whose event it is. */
-    private static <T> StepParticipant deliverEvents(
-            Step<T> step, StepState before, StepState after, List<Object> events, StepParticipant participant) {
-        StepParticipant next = participant;
-        if (after.attempts() != before.attempts() && take(events, step.action())) {
-            next = step.waits() ? next.asked(1) : next.tookEffect();
-        }
-        if (step.onlyCompensates() && after.succeeded() && !before.succeeded()) {
-            next = next.tookEffect();
-        }
-        var compensation = step.compensation();
-        boolean isSent = after.compensations() != before.compensations() || after.round() != before.round();
-        if (compensation != null && isSent && take(events, compensation.action())) {
-            next = compensation.waits() ? next.askedToUndo(0, 0) : next.undone();
-        }
-        return next;
-    }
-
-    private static boolean take(List<Object> events, Step.@Nullable Action<?> action) {
-        if (action instanceof Step.Publish<?> publish) {
-            for (int index = 0; index < events.size(); index++) {
-                if (publish.type().isInstance(events.get(index))) {
-                    events.remove(index);
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     private static boolean isParkedWithoutFailure(Step<?> step, StepState before, StepState after, SagaInput input) {
         if (after.status() != StepState.Status.PARKED
                 || after.round() == 0
@@ -199,15 +184,14 @@ final class StepsDecisions<T> {
         return !(hasFailed && before.status() == StepState.Status.COMPENSATING && before.sent());
     }
 
-    private List<Class<?>> finalEvents(StepsWorld<T> world, List<Object> events) {
-        List<Class<?>> all = world.finalEvents();
+    private RunRecord withFinalEvents(RunRecord record, List<Object> events) {
+        RunRecord next = record;
         for (Object event : events) {
             if (isOf(model.onSuccess(), event) || isOf(model.onFailure(), event)) {
-                all = new ArrayList<>(all);
-                all.add(event.getClass());
+                next = next.afterFinalEvent(event.getClass());
             }
         }
-        return all;
+        return next;
     }
 
     private static boolean isOf(SagaModel.@Nullable Ending<?> ending, Object event) {

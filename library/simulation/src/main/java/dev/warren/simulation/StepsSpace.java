@@ -1,5 +1,8 @@
 package dev.warren.simulation;
 
+import dev.warren.saga.StepState;
+import java.util.stream.Stream;
+import java.util.Collections;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
@@ -18,31 +21,32 @@ import java.util.TreeSet;
 /** The states of a saga definition with participants that are derived from its steps. */
 final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
 
-    record Bounds(int retries, int faultySteps, int operatorActions, int iterations) {}
-
     record Inputs(SagaInput start, List<SagaInput> cancellations, List<SagaInput> updates) {}
 
-    /** An odd factor keeps numbers distinct, and keeps the hash codes of their combinations from colliding. */
-    private static final int SPREAD = 0x9E3779B9;
+    record Checks<T>(StepsChecks<T> steps, LoopChecks<T> loops, DeadEnds<T> deadEnds, FailureReasons<T> reasons) {}
 
-    private final Map<Object, Integer> numbers = new HashMap<>();
     private final SagaDefinition<T> definition;
-    private final Bounds bounds;
+    private final SearchBounds bounds;
     private final Inputs inputs;
     private final StepsDecisions<T> decisions;
-    private final StepsChecks<T> checks;
+    private final StepsKeys<T> keys;
+    private final Checks<T> checks;
+    private final int stepCost;
 
     StepsSpace(
             SagaDefinition<T> definition,
-            Bounds bounds,
+            SearchBounds bounds,
             Inputs inputs,
             StepsDecisions<T> decisions,
-            StepsChecks<T> checks) {
+            StepsKeys<T> keys,
+            Checks<T> checks) {
         this.definition = definition;
         this.bounds = bounds;
         this.inputs = inputs;
         this.decisions = decisions;
+        this.keys = keys;
         this.checks = checks;
+        stepCost = SearchBounds.hasList(definition.model()) ? 3 : 1;
     }
 
     @Override
@@ -51,55 +55,46 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
     }
 
     @Override
-    public Object key(StepsWorld<T> world) {
-        if (world.fault() != null) {
-            return world;
-        }
-        var saga = world.saga();
-        List<Step<T>> steps = world.steps();
-        var others = new HashMap<>(saga.steps());
-        steps.forEach(step -> others.remove(step.name()));
-        var key = new char[2 * (steps.size() + 1)];
-        for (int index = 0; index < steps.size(); index++) {
-            Step<T> step = steps.get(index);
-            put(
-                    key,
-                    index,
-                    StepKey.of(
-                            step, saga.step(step.name()), world.participants().get(index)));
-        }
-        put(
-                key,
-                steps.size(),
-                Arrays.asList(
-                        saga.status(),
-                        saga.data(),
-                        saga.reason(),
-                        saga.ended(),
-                        steps.stream().map(Step::name).toList(),
-                        others,
-                        world.updates(),
-                        world.finalEvents(),
-                        world.operatorActions()));
-        // A text is the most compact array with equals and hashCode, and a million keys have to fit in a test's heap.
-        return new String(key);
+    public Key key(StepsWorld<T> world) {
+        checks.reasons().observeReason(world.saga());
+        return keys.of(world);
     }
 
-    private void put(char[] key, int index, Object part) {
-        int number = numbers.computeIfAbsent(part, it -> numbers.size() * SPREAD);
-        key[2 * index] = (char) number;
-        key[2 * index + 1] = (char) (number >>> Character.SIZE);
+    @Override
+    public int cost(StepsWorld<T> world) {
+        return 4 + world.steps().size() * stepCost + world.json().length() / 100;
     }
 
     @Override
     public List<Move<StepsWorld<T>>> moves(StepsWorld<T> world) {
+        for (Step<T> step : world.steps()) {
+            StepState state = world.saga().step(step.name());
+            if (step.flow().is(StepFlow.Trait.LOOP)
+                    && state.status() == StepState.Status.COMPLETED
+                    && state.attempts() > bounds.iterations()) {
+                return movesOutOfLoop(step.name(), world);
+            }
+        }
+        return moves(world, true);
+    }
+
+    /** Beyond the bound on iterations, the search follows a single way, to reach the steps after the loop. */
+    private List<Move<StepsWorld<T>>> movesOutOfLoop(String loop, StepsWorld<T> world) {
+        var others = new Move<>(Move.Kind.BEYOND_BOUNDS, "The saga", "continues", null, () -> world);
+        SagaInput wayOut = checks.loops().wayOut(loop, world);
+        return wayOut == null
+                ? List.of(others)
+                : Stream.concat(
+                                Stream.of(others),
+                                moves(world, false).stream()
+                                        .filter(it -> wayOut.equals(it.input()))
+                                        .limit(1))
+                        .toList();
+    }
+
+    private List<Move<StepsWorld<T>>> moves(StepsWorld<T> world, boolean isBounded) {
         var moves = new ArrayList<Move<StepsWorld<T>>>();
         List<Step<T>> steps = world.steps();
-        if (steps.stream()
-                .anyMatch(it -> it.flow().is(StepFlow.Trait.LOOP)
-                        && world.saga().step(it.name()).attempts() > bounds.iterations())) {
-            return List.of(new Move<>(Move.Kind.BEYOND_BOUNDS, "The saga", "continues", null, () -> world));
-        }
         int faulty = 0;
         for (StepParticipant participant : world.participants()) {
             faulty += participant.is(StepParticipant.Flag.FAULTY) ? 1 : 0;
@@ -110,7 +105,7 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
             moves.add(move(Move.Kind.OPTIONAL, "is started again", world, inputs.start()));
         }
         for (int index = 0; index < steps.size(); index++) {
-            boolean mayBeFaulty = faulty < bounds.faultySteps()
+            boolean mayBeFaulty = !isBounded || faulty < bounds.faultySteps()
                     || world.participants().get(index).is(StepParticipant.Flag.FAULTY);
             var step = new StepMoves<>(
                     decisions,
@@ -122,7 +117,7 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
                     mayBeFaulty,
                     moves);
             step.addAll(bounds.retries());
-            if (world.operatorActions() < bounds.operatorActions()) {
+            if (world.record().operatorActions() < bounds.operatorActions()) {
                 step.addOperatorActions();
             }
         }
@@ -136,9 +131,13 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
             }
         }
         for (SagaInput update : inputs.updates()) {
-            Class<?> type = ((SagaInput.Received) update).event().getClass();
-            if (!world.updates().contains(type)) {
-                moves.add(move(Move.Kind.OPTIONAL, "is updated", world.afterUpdate(type), update));
+            Class<?> type = StepAnswers.payload(update).getClass();
+            if (!isBounded || Collections.frequency(world.record().updates(), type) < bounds.updates()) {
+                boolean starts = update instanceof SagaInput.StartedBy
+                        && world.saga().status() == SagaStatus.NOT_STARTED;
+                moves.add(starts
+                        ? move(Move.Kind.OPTIONAL, "is started by an update", world, update)
+                        : move(Move.Kind.OPTIONAL, "is updated", world.with(world.record().afterUpdate(type)), update));
             }
         }
         for (SagaInput cancellation : inputs.cancellations()) {
@@ -153,7 +152,11 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
 
     @Override
     public void check(StepsWorld<T> world) {
-        checks.check(world);
+        checks.steps().check(world);
+        var outline = Outline.of(world.saga(), world.json());
+        checks.deadEnds().check(world.saga(), outline);
+        checks.reasons().observe(world, outline);
+        checks.loops().observe(world, bounds.iterations());
     }
 
     @Override

@@ -63,12 +63,12 @@ import org.junit.jupiter.api.Test;
 /** Plants bugs in each construct of the seven processes, which the verifier must find. */
 class ConstructBugsTest {
 
-    private static void assertFault(SagaVerifier<?> verifier, String... parts) {
+    static void assertFault(SagaVerifier<?> verifier, String... parts) {
         assertThatThrownBy(verifier::verify).isInstanceOf(AssertionError.class).hasMessageContainingAll(parts);
     }
 
     /** Plants a bug in the engine: it takes some inputs for others, or loses them if the result is null. */
-    private static <T> SagaVerifier<T> confusing(
+    static <T> SagaVerifier<T> confusing(
             SagaDefinition<T> saga, T sample, BiFunction<SagaState<T>, SagaInput, SagaInput> bug) {
         return SagaVerifier.of(saga, sample).mutate(correct -> new Decider<>() {
             @Override
@@ -265,7 +265,7 @@ class ConstructBugsTest {
         return SagaDefinition.of("loop", Reservation.Order.class, Reservation.Order::id)
                 .repeat(
                         "again",
-                        it -> it.lines().size() < 12,
+                        it -> !it.lines().isEmpty(),
                         body -> body.step(
                                 "add",
                                 s -> s.call(

@@ -1,5 +1,13 @@
 package dev.warren.simulation;
 
+import java.time.Duration;
+import java.util.Set;
+import java.util.List;
+import dev.warren.saga.SagaCall;
+import dev.warren.simulation.Sales.Payment;
+import dev.warren.simulation.Sales.Closed;
+import dev.warren.simulation.Sales.Bid;
+import static dev.warren.simulation.Sales.AUCTION;
 import static dev.warren.simulation.Bookings.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -87,6 +95,64 @@ class SagaDefinitionsTest {
         });
 
         assertThat(ends).containsOnly(SagaStatus.COMPLETED, SagaStatus.COMPENSATED);
+    }
+
+    @Test
+    void a_story_shows_that_a_late_bid_changes_neither_the_retry_nor_the_buyer() {
+        var payment = new Payment("s1", "eve", 70);
+
+        Story.of(AUCTION)
+                .whenConsumed(new Bid("s1", "bob", 50), 1)
+                .whenConsumed(new Bid("s1", "eve", 70), 1)
+                .given(new SagaInput.TimedOut("s1", "bidding"))
+                .whenConsumed(new Bid("s1", "max", 90), 1)
+                .expectIgnored()
+                .given(new SagaInput.TimedOut("s1", "charge"))
+                .when(new SagaInput.Retry("s1", "charge"))
+                .expectEffects(new SagaCall("s1", "charge", "charge", payment, 0, 2, Story.START_TIME.plusSeconds(60)))
+                .when(new SagaInput.CallSucceeded("s1", "charge", "receipt"))
+                .expectEvents(new Closed("s1", "eve", 70));
+    }
+
+    private record Bidder() implements Decider<Long, Long, Bid, Void> {
+
+        @Override
+        public Long key(Bid bid) {
+            return bid.amount();
+        }
+
+        @Override
+        public Decision<Long, Void> decide(Long placed, Bid bid, Instant now) {
+            return placed != null
+                    ? Decision.ignore()
+                    : Decision.<Long, Void>become(bid.amount()).publish(bid, 1, now);
+        }
+    }
+
+    @Test
+    void a_simulated_auction_starts_with_any_bid_and_charges_the_buyer_in_its_data() {
+        var auction = Sales.sale()
+                .startsOn(Bid.class, it -> new Sales.Sale(it.sale(), "", 0, 0, List.of()))
+                .sleep("bidding", Duration.ofMillis(200))
+                .step("charge", Sales::charge)
+                .updatesOn(Bid.class, Sales.Sale::bid, "bidding");
+        Simulation.run(20, simulation -> {
+            var charged = new HashSet<>();
+            var sales = simulation.saga(
+                    Warren.service("sales"),
+                    auction,
+                    Sales.CHARGE.handledBy((payment, key) -> "" + charged.add(payment)),
+                    Sales.REFUND.handledBy((payment, key) -> charged.remove(payment)));
+            var bidders = simulation.service(Warren.service("bidders").publishes(Bid.class), new Bidder());
+            List.of(50, 70, 90).forEach(amount -> bidders.submit(new Bid("s1", "bidder" + amount, amount)));
+
+            simulation.settle();
+
+            var sale = sales.state("s1");
+            assertThat(sale.data().cents()).isIn(50L, 70L, 90L);
+            assertThat(charged)
+                    .isEqualTo(sale.status() == SagaStatus.COMPLETED ? Set.of(Sales.payment(sale.data())) : Set.of());
+        });
     }
 
     @Test

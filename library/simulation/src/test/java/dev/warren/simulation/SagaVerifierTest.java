@@ -38,7 +38,8 @@ class SagaVerifierTest {
     void the_saga_of_the_manual_is_verified_and_the_report_states_the_bounds() {
         var result = SagaVerifier.verify(TRIP, SAMPLE);
 
-        assertThat(result.states()).isGreaterThan(100);
+        assertThat(result.states()).isEqualTo(42);
+        assertThat(SagaVerifier.of(TRIP, SAMPLE).unreduced().verify().states()).isGreaterThan(100);
         assertThat(result.statesAtBound()).isZero();
         assertThat(result.toString())
                 .contains(

@@ -142,7 +142,7 @@ class VerifierFindingsTest {
     }
 
     @Test
-    void a_retry_that_differs_from_the_first_attempt_or_outlasts_the_inbox() {
+    void a_request_that_needs_a_parallel_reply_or_outlasts_the_inbox() {
         Consumer<StepBuilder<Trip>> retried = s -> s.publish(Vacate.class, t -> new Vacate(t.id(), t.room()))
                 .completesOn(Approved.class)
                 .timeout(ofDays(20))
@@ -150,7 +150,7 @@ class VerifierFindingsTest {
                 .noCompensation();
 
         assertFault(
-                saga().parallel(p -> p.step("room", Bookings::room).step("ask", retried)), SAMPLE, "under the same id");
+                saga().parallel(p -> p.step("room", Bookings::room).step("ask", retried)), SAMPLE, "because step room runs in parallel");
         assertFault(
                 saga().step("ask", retried.andThen(s -> s.retries(Retries.times(2, ofSeconds(1))))),
                 SAMPLE,
