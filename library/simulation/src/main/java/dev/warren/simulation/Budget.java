@@ -3,14 +3,14 @@ package dev.warren.simulation;
 /**
  * When a search gives up. Work is counted instead of timed, so that a verdict is the same on every machine.
  *
- * @param work in the units of {@link StateSpace#cost}
+ * @param work in the units of a {@link WorkMeter}
  */
 record Budget(int states, long work) {
 
     static final int MOST_STATES = 1_000_000;
 
     /** About ten seconds of CPU time. */
-    static final Budget DEFAULT = new Budget(MOST_STATES, 4_000_000);
+    static final Budget DEFAULT = new Budget(MOST_STATES, 3_000_000);
 
     /** The search has stopped without a finding. */
     static final class ExceededException extends RuntimeException {

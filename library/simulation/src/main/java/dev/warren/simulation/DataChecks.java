@@ -22,17 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Finds data that a service could not store as the saga has it. Not thread-safe. */
 final class DataChecks {
 
+    final WorkMeter meter;
     private final EventCodec codec;
     private final Set<String> checked = new HashSet<>();
 
-    DataChecks(EventCodec codec) {
+    DataChecks(EventCodec codec, WorkMeter meter) {
+        this.meter = meter;
         this.codec = codec;
     }
 
     /** @throws Finding if the value cannot be written */
     String json(@Nullable Object value) {
         try {
-            return value == null ? "null" : new String(codec.write(value), StandardCharsets.UTF_8);
+            String json = value == null ? "null" : new String(codec.write(value), StandardCharsets.UTF_8);
+            meter.countJson(json.length());
+            return json;
         } catch (IOException e) {
             throw notJson(Objects.requireNonNull(value), firstLine(e));
         }

@@ -101,6 +101,7 @@ final class DeadEnds<T> {
     }
 
     private @Nullable SagaState<T> after(SagaState<T> saga, SagaInput input) {
+        data.meter.countDecision(saga);
         return decider.decide(saga, input, Story.START_TIME) instanceof Decision.Decided<SagaState<T>, SagaCall> it
                 ? it.state()
                 : null;

@@ -62,7 +62,6 @@ final class Explorer<W> {
     private final List<Node> nodes = new ArrayList<>();
     private final Queue<Map.Entry<Node, W>> frontier = new ArrayDeque<>();
     private long transitions;
-    private long work;
     private int statesAtBound;
     private boolean hasSeenEnd;
 
@@ -83,19 +82,12 @@ final class Explorer<W> {
         add(key.facts(), new Node(null, -1, key.options().toLongArray()), initial);
         while (!frontier.isEmpty()) {
             var next = frontier.remove();
-            if (nodes.size() > budget.states() || work > budget.work()) {
-                throw new Budget.ExceededException(name, Math.min(nodes.size(), budget.states()), next.getKey().depth);
-            }
             if (!next.getKey().isCovered) {
-                expand(next.getKey(), next.getValue());
+                expand(next.getKey(), next.getValue(), budget);
             }
         }
         requireEveryStateCanEnd();
         return new Verification(name, nodes.size(), transitions, statesAtBound, bounds, assumptions);
-    }
-
-    long work() {
-        return work;
     }
 
     boolean hasSeenEnd() {
@@ -119,13 +111,12 @@ final class Explorer<W> {
         frontier.add(Map.entry(node, world));
     }
 
-    private void expand(Node node, W world) {
+    private void expand(Node node, W world, Budget budget) {
         boolean isAtBound = false;
         boolean hasEnded = space.hasEnded(world);
         hasSeenEnd |= hasEnded;
         node.canEnd = hasEnded;
         List<Move<W>> moves = space.moves(world);
-        int cost = space.cost(world);
         for (int index = 0; index < moves.size(); index++) {
             Move<W> move = moves.get(index);
             if (move.kind().isExcluded()) {
@@ -133,8 +124,10 @@ final class Explorer<W> {
                 // What lies beyond a bound is unknown, so it is no evidence that the saga is stuck.
                 node.canEnd |= move.kind() == Move.Kind.BEYOND_BOUNDS;
             } else {
-                work += cost;
                 follow(node, index, move);
+                if (nodes.size() > budget.states() || space.work() > budget.work()) {
+                    throw new Budget.ExceededException(name, Math.min(nodes.size(), budget.states()), node.depth);
+                }
             }
         }
         statesAtBound += isAtBound ? 1 : 0;

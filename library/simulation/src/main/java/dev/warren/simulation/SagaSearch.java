@@ -89,7 +89,7 @@ final class SagaSearch<T> {
         SagaInput.Start start = samples.start();
         var decider = SagaDeciders.of(saga.limitRetries(bounds.retries()));
         var source = new StepAnswers.Source(decider, start, samples.replies(), samples.results());
-        var data = new DataChecks(rules.codec());
+        var data = new DataChecks(rules.codec(), new WorkMeter(model));
         var inputs = inputs(source, data);
         model.steps().forEach(source::answers);
         ReplyMatching.check(model, model.type().cast(start.data()), start.key(), samples.replies());
@@ -113,7 +113,7 @@ final class SagaSearch<T> {
         var limits = new ArrayList<>(bounds.describe(model, mayBeCancelled));
         var explorer = new Explorer<>("Saga " + saga.name(), space, limits, assumptions());
         var found = explorer.explore(budget);
-        work += explorer.work();
+        work += space.work();
         if (reduction == Reduction.COVERED_STATES_AND_REASONS
                 && checks.reasons().mayMatter()) {
             return search(bounds, budget, Reduction.COVERED_STATES);

@@ -24,9 +24,9 @@ interface StateSpace<W> {
 
     Key key(W world);
 
-    /** Returns a number that is roughly proportional to the time of a move from this state. */
-    default int cost(W world) {
-        return 1;
+    /** Returns the work so far, in the units of a {@link WorkMeter}. */
+    default long work() {
+        return 0;
     }
 
     List<Move<W>> moves(W world);

@@ -42,7 +42,12 @@ final class StepsDecisions<T> {
         return decider;
     }
 
+    WorkMeter meter() {
+        return data.meter;
+    }
+
     Decision<SagaState<T>, SagaCall> decide(StepsWorld<T> world, SagaInput input) {
+        data.meter.countDecision(world.saga());
         return decider.decide(world.saga(), input, Story.START_TIME);
     }
 

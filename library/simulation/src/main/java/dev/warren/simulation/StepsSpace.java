@@ -31,7 +31,6 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
     private final StepsDecisions<T> decisions;
     private final StepsKeys<T> keys;
     private final Checks<T> checks;
-    private final int stepCost;
 
     StepsSpace(
             SagaDefinition<T> definition,
@@ -46,7 +45,6 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
         this.decisions = decisions;
         this.keys = keys;
         this.checks = checks;
-        stepCost = SearchBounds.hasList(definition.model()) ? 3 : 1;
     }
 
     @Override
@@ -61,8 +59,8 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
     }
 
     @Override
-    public int cost(StepsWorld<T> world) {
-        return 4 + world.steps().size() * stepCost + world.json().length() / 100;
+    public long work() {
+        return decisions.meter().units();
     }
 
     @Override
