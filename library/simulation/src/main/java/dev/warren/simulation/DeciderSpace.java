@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import java.util.BitSet;
 import static dev.warren.simulation.Move.Kind.BEYOND_BOUNDS;
 import static dev.warren.simulation.Move.Kind.OPTIONAL;
 import static dev.warren.simulation.Move.Kind.RELIABLE;
@@ -13,6 +12,7 @@ import dev.warren.simulation.DeciderWorld.Kind;
 import dev.warren.simulation.DeciderWorld.Message;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;

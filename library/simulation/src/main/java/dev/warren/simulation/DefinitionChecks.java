@@ -28,7 +28,9 @@ final class DefinitionChecks {
             for (var reminder : timeout == null || isFinal(step)
                     ? List.<StepFlow.Reminder<T>>of()
                     : step.flow().reminders()) {
-                if (reminder.after().compareTo(RequestChecks.untilLastAttempt(step).plus(timeout)) >= 0) {
+                if (reminder.after()
+                                .compareTo(RequestChecks.untilLastAttempt(step).plus(timeout))
+                        >= 0) {
                     throw new AssertionError(
                             "Saga %s has a fault. Step %s times out before it sends %s. Remind sooner, or wait longer."
                                     .formatted(

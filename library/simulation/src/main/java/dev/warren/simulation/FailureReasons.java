@@ -53,7 +53,10 @@ final class FailureReasons<T> {
             invariants.check(
                     new SagaState<>(saga.status(), data, saga.steps(), reason, saga.ended(), saga.sequence()),
                     () -> inEffect);
-            return ending != null && data != null && saga.ended() && ending.event().apply(data, reason) == null;
+            return ending != null
+                    && data != null
+                    && saga.ended()
+                    && ending.event().apply(data, reason) == null;
         } catch (RuntimeException reportedByTheNextSearch) {
             return true;
         }

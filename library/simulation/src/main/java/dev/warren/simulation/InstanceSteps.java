@@ -1,9 +1,9 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.StepFlow;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.SagaStatus;
-import dev.warren.saga.StepState;
-import java.util.stream.Stream;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
+import dev.warren.saga.StepState;
 import dev.warren.simulation.LoopRun.Order;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out what a loop does after the iterations that the search explores. Not thread-safe. */

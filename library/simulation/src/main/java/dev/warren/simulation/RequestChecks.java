@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import java.util.Collections;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
@@ -10,6 +9,7 @@ import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +63,8 @@ final class RequestChecks<T> {
                 continue;
             }
             if (isCompensated) {
-                T undone = model.type().cast(Objects.requireNonNullElse(now.snapshots().compensation(), data));
+                T undone = model.type()
+                        .cast(Objects.requireNonNullElse(now.snapshots().compensation(), data));
                 unanswered.forEach(other -> requireNoMissingValue(step, other, undone));
             }
             if (isSent) {

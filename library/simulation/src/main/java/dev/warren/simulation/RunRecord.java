@@ -1,8 +1,8 @@
 package dev.warren.simulation;
 
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**

@@ -71,7 +71,8 @@ final class SagaSearch<T> {
 
     /** Finds the widest bounds that fit half the work again. Those searches also reach faults that lie deeper. */
     private String advice(SearchBounds bounds, Budget budget, Reduction reduction) {
-        String advice = "No lower bound lets it finish soon. Use samples with fewer items and alternatives, or raise maxStates(…).";
+        String advice =
+                "No lower bound lets it finish soon. Use samples with fewer items and alternatives, or raise maxStates(…).";
         work = budget.work() / 2;
         for (SearchBounds narrower : bounds.narrower(model)) {
             try {
@@ -125,8 +126,8 @@ final class SagaSearch<T> {
         }
         checks.steps().neverRun().forEach(step -> limits.add("Step %s never ran with these samples.".formatted(step)));
         updates.withoutEffect()
-                .forEach(event -> limits.add(
-                        "%s never changed the data with these samples.".formatted(event.getSimpleName())));
+                .forEach(event ->
+                        limits.add("%s never changed the data with these samples.".formatted(event.getSimpleName())));
         return new Verification(
                 found.name(), found.states(), found.transitions(), found.statesAtBound(), limits, found.assumptions());
     }

@@ -52,8 +52,9 @@ record SearchBounds(int retries, int updates, int iterations, int operatorAction
             bounds.add("Lists: the items of the samples. Each item counts as a step.");
         }
         if (hasLoop(saga)) {
-            bounds.add("Iterations of each loop: at most %s. Faulty steps are counted in each. Later iterations run in one order."
-                    .formatted(iterations));
+            bounds.add(
+                    "Iterations of each loop: at most %s. Faulty steps are counted in each. Later iterations run in one order."
+                            .formatted(iterations));
         }
         if (!saga.updates().isEmpty()) {
             bounds.add("Updates: %s of each class, at any time.".formatted(updates == 1 ? "one" : updates));

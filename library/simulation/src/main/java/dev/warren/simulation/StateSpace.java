@@ -1,8 +1,8 @@
 package dev.warren.simulation;
 
-import java.util.BitSet;
 import dev.warren.messaging.Decider;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 
 /**

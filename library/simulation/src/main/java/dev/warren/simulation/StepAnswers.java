@@ -1,12 +1,12 @@
 package dev.warren.simulation;
 
-import java.util.function.UnaryOperator;
 import dev.warren.saga.SagaDecider;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepNames;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The inputs with which the participant of a step can answer. A call that fails needs no sample, so it has none. */

@@ -1,8 +1,8 @@
 package dev.warren.simulation;
 
-import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.DUPLICATED;
 import static dev.warren.simulation.StepParticipant.Flag.FAULTY;
+import static dev.warren.simulation.StepParticipant.Flag.IN_EFFECT;
 import static dev.warren.simulation.StepParticipant.Flag.REFUSED;
 import static dev.warren.simulation.StepParticipant.Flag.SUCCEEDED;
 

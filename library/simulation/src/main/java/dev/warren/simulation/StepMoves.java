@@ -175,7 +175,8 @@ record StepMoves<T>(
         }
         if (step.mayMarkCompensated(state)) {
             // An operator who gives up the pivot has made sure that no attempt takes effect.
-            StepParticipant undone = (state.round() > 0 ? participant() : participant().answeredAll()).undone();
+            StepParticipant undone =
+                    (state.round() > 0 ? participant() : participant().answeredAll()).undone();
             addOperatorAction("is undone by an operator", new SagaInput.MarkCompensated(key, step.name()), undone);
         }
         if (step.maySkip(state, decisions.instance.isCommitted(world.saga()))) {
@@ -192,7 +193,8 @@ record StepMoves<T>(
                 step.name(),
                 action,
                 input,
-                () -> decisions.apply(world.with(world.record().afterOperatorAction()).with(index, next.with(FAULTY)), input)));
+                () -> decisions.apply(
+                        world.with(world.record().afterOperatorAction()).with(index, next.with(FAULTY)), input)));
     }
 
     private void addFault(Move.Kind kind, String action, SagaInput input, StepParticipant next) {

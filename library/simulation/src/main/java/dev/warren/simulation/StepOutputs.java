@@ -1,7 +1,7 @@
 package dev.warren.simulation;
 
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.PublishedEvent;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;
@@ -58,7 +58,8 @@ final class StepOutputs {
     private List<Object> published(Step.@Nullable Action<?> action) {
         return decision.published().stream()
                 .<Object>map(PublishedEvent::event)
-                .filter(it -> action instanceof Step.Publish<?> publish && publish.type().isInstance(it))
+                .filter(it -> action instanceof Step.Publish<?> publish
+                        && publish.type().isInstance(it))
                 .toList();
     }
 

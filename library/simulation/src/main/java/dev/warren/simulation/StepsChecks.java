@@ -13,10 +13,7 @@ import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 
 /** The rules that every state of a saga definition must obey, and the user's invariants. */
 final class StepsChecks<T> {

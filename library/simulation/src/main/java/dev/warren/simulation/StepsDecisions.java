@@ -1,17 +1,15 @@
 package dev.warren.simulation;
 
-import java.util.Optional;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Passes an input to a definition's decider, and hands the events and calls of the decision to the participants. */
@@ -108,7 +106,8 @@ final class StepsDecisions<T> {
                                 .formatted(step.name(), after.problem()),
                         "state.step(\"%s\").problem() == null".formatted(step.name()));
             } else if (after.isParkedBeforeCompensation() && (after.attempts() == 0 || step.isControl())) {
-                // An exception is thrown here instead of parking a step, so the cause is an update that was kept for it.
+                // An exception is thrown here instead of parking a step, so the cause is an update that was kept for
+                // it.
                 updates.rejected(String.valueOf(after.problem()));
             }
         }
@@ -130,7 +129,8 @@ final class StepsDecisions<T> {
         String json = data.requireSurvivesJson(changed);
         String newKey = String.valueOf(model.key().apply(changed));
         if (!newKey.equals(key)) {
-            throw new Finding("A function changes the key in the data from %s to %s. Keep the key".formatted(key, newKey));
+            throw new Finding(
+                    "A function changes the key in the data from %s to %s. Keep the key".formatted(key, newKey));
         }
         return json;
     }

@@ -1,8 +1,8 @@
 package dev.warren.simulation;
 
 import dev.warren.saga.SagaModel;
-import dev.warren.saga.SagaStatus;
 import dev.warren.saga.SagaState;
+import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepState;
 import java.util.Arrays;
@@ -52,7 +52,8 @@ final class StepsKeys<T> {
         var options = new BitSet();
         if (world.fault() != null || reduction == Reduction.NONE) {
             return new StateSpace.Key(
-                    Arrays.asList(saga, world.participants(), world.record().withoutRequests(), world.fault()), options);
+                    Arrays.asList(saga, world.participants(), world.record().withoutRequests(), world.fault()),
+                    options);
         }
         List<Step<T>> steps = world.steps();
         boolean hasFailed = saga.reason() != null && saga.status() != SagaStatus.NOT_STARTED;
@@ -62,7 +63,12 @@ final class StepsKeys<T> {
             Step<T> step = steps.get(index);
             stored += saga.steps().containsKey(step.name()) ? 1 : 0;
             Part part = part(
-                    step, new Situation(step.name(), saga.step(step.name()), world.participants().get(index), hasFailed));
+                    step,
+                    new Situation(
+                            step.name(),
+                            saga.step(step.name()),
+                            world.participants().get(index),
+                            hasFailed));
             put(key, index, part.number());
             options.or(part.options());
         }
@@ -76,8 +82,7 @@ final class StepsKeys<T> {
         put(
                 key,
                 steps.size(),
-                number(Arrays.asList(
-                        saga.status(), world.json(), reason, saga.ended(), others, record.finalEvents())));
+                number(Arrays.asList(saga.status(), world.json(), reason, saga.ended(), others, record.finalEvents())));
         for (Class<?> update : updates) {
             addUnused(options, update, Collections.frequency(record.updates(), update), bounds.updates());
         }

@@ -1,8 +1,5 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.StepState;
-import java.util.stream.Stream;
-import java.util.Collections;
 import dev.warren.messaging.Decider;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
@@ -10,13 +7,13 @@ import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
 import dev.warren.saga.StepNames;
+import dev.warren.saga.StepState;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The states of a saga definition with participants that are derived from its steps. */
 final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
@@ -103,7 +100,8 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
             moves.add(move(Move.Kind.OPTIONAL, "is started again", world, inputs.start()));
         }
         for (int index = 0; index < steps.size(); index++) {
-            boolean mayBeFaulty = !isBounded || faulty < bounds.faultySteps()
+            boolean mayBeFaulty = !isBounded
+                    || faulty < bounds.faultySteps()
                     || world.participants().get(index).is(StepParticipant.Flag.FAULTY);
             var step = new StepMoves<>(
                     decisions,
@@ -131,11 +129,16 @@ final class StepsSpace<T> implements StateSpace<StepsWorld<T>> {
         for (SagaInput update : inputs.updates()) {
             Class<?> type = StepAnswers.payload(update).getClass();
             if (!isBounded || Collections.frequency(world.record().updates(), type) < bounds.updates()) {
-                boolean starts = update instanceof SagaInput.StartedBy
-                        && world.saga().status() == SagaStatus.NOT_STARTED;
-                moves.add(starts
-                        ? move(Move.Kind.OPTIONAL, "is started by an update", world, update)
-                        : move(Move.Kind.OPTIONAL, "is updated", world.with(world.record().afterUpdate(type)), update));
+                boolean starts =
+                        update instanceof SagaInput.StartedBy && world.saga().status() == SagaStatus.NOT_STARTED;
+                moves.add(
+                        starts
+                                ? move(Move.Kind.OPTIONAL, "is started by an update", world, update)
+                                : move(
+                                        Move.Kind.OPTIONAL,
+                                        "is updated",
+                                        world.with(world.record().afterUpdate(type)),
+                                        update));
             }
         }
         for (SagaInput cancellation : inputs.cancellations()) {

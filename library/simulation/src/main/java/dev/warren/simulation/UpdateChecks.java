@@ -56,9 +56,7 @@ final class UpdateChecks<T> {
         for (Step<T> step : before.steps()) {
             String name = StepNames.base(step.name());
             isCompared |= limit != null && limit.contains(name);
-            if (isCompared
-                    && isBinding(step, before.saga().step(step.name()))
-                    && !accepted.contains(name)) {
+            if (isCompared && isBinding(step, before.saga().step(step.name())) && !accepted.contains(name)) {
                 requireSameRequest(step, event, earlier, later);
             }
         }

@@ -121,8 +121,10 @@ class EndingBugsTest {
     @Test
     void a_loop_may_end_by_its_timeouts() {
         SagaVerifier.verify(
-                sale().repeat("dunning", it -> it.count() < 8, body -> body.step(
-                        "remind", s -> deliver(s).continuesOnTimeout(it -> it.counting(1)))),
+                sale().repeat(
+                                "dunning",
+                                it -> it.count() < 8,
+                                body -> body.step("remind", s -> deliver(s).continuesOnTimeout(it -> it.counting(1)))),
                 SALE);
     }
 
@@ -131,12 +133,19 @@ class EndingBugsTest {
         var twelve = rates(sale(), it -> it.count() < 12, it -> it.counting(1));
 
         assertFault(
-                SagaVerifier.of(twelve.onSuccess(Closed.class, it -> new Closed(it.id(), it.items().get(12), 0)), SALE),
+                SagaVerifier.of(
+                        twelve.onSuccess(
+                                Closed.class,
+                                it -> new Closed(it.id(), it.items().get(12), 0)),
+                        SALE),
                 "IndexOutOfBounds",
                 "rate[12] takes effect");
         assertFault(
                 SagaVerifier.of(
-                        rates(sale(), it -> it.count() < 500, it -> it.counting(1).costing(100 / (400 - it.count()))),
+                        rates(
+                                sale(),
+                                it -> it.count() < 500,
+                                it -> it.counting(1).costing(100 / (400 - it.count()))),
                         SALE),
                 "ArithmeticException",
                 "after 401 iterations");

@@ -154,7 +154,9 @@ class ReductionTest {
             var all = observe(next.bound(SagaVerifier.of(next.saga(), SALE)).unreduced());
             var reduced = observe(next.bound(SagaVerifier.of(next.saga(), SALE)));
 
-            assertThat(all.stream().filter(it -> !reduced.contains(it))).as("lost in %s", next).isEmpty();
+            assertThat(all.stream().filter(it -> !reduced.contains(it)))
+                    .as("lost in %s", next)
+                    .isEmpty();
             assertThat(states(reduced)).as("the states of %s", next).isEqualTo(states(all));
         }
     }
@@ -200,7 +202,9 @@ class ReductionTest {
                 lengths.add(movesToFault(isReduced ? verifier : verifier.unreduced()));
             }
 
-            assertThat(lengths.get(1)).as("%s loses %s when %s", next, lost, status).isEqualTo(lengths.get(0));
+            assertThat(lengths.get(1))
+                    .as("%s loses %s when %s", next, lost, status)
+                    .isEqualTo(lengths.get(0));
             faults += lengths.get(0) > 0 ? 1 : 0;
         }
         assertThat(faults).isPositive();
@@ -230,7 +234,8 @@ class ReductionTest {
                 .retries(0)
                 .invariant(
                         "a step that is refused is the reason, or follows it",
-                        it -> !"b failed: Refused".equals(it.reason()) || it.step("b").round() == 0)
+                        it -> !"b failed: Refused".equals(it.reason())
+                                || it.step("b").round() == 0)
                 .verify();
     }
 }

@@ -1,14 +1,7 @@
 package dev.warren.simulation;
 
-import java.time.Duration;
-import java.util.Set;
-import java.util.List;
-import dev.warren.saga.SagaCall;
-import dev.warren.simulation.Sales.Payment;
-import dev.warren.simulation.Sales.Closed;
-import dev.warren.simulation.Sales.Bid;
-import static dev.warren.simulation.Sales.AUCTION;
 import static dev.warren.simulation.Bookings.*;
+import static dev.warren.simulation.Sales.AUCTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,11 +9,18 @@ import dev.warren.Warren;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaStatus;
 import dev.warren.simulation.Bookings.*;
+import dev.warren.simulation.Sales.Bid;
+import dev.warren.simulation.Sales.Closed;
+import dev.warren.simulation.Sales.Payment;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A saga definition in a {@link Story} and in a {@link Simulation}. */

@@ -31,7 +31,8 @@ final class Sales {
         /** Keeps only the last items. */
         Sale adding(String item, int most) {
             var all = Stream.concat(items.stream(), Stream.of(item)).toList();
-            return new Sale(id, buyer, cents, count, List.copyOf(all.subList(Math.max(0, all.size() - most), all.size())));
+            return new Sale(
+                    id, buyer, cents, count, List.copyOf(all.subList(Math.max(0, all.size() - most), all.size())));
         }
     }
 
@@ -60,7 +61,8 @@ final class Sales {
     static final Effect<Object> REFUND = Effect.named("refund");
 
     /** The first bid opens it, and bids count only while it is open. */
-    static final SagaDefinition<Sale> AUCTION = sale().startsOn(Bid.class, it -> new Sale(it.sale(), "", 0, 0, List.of()))
+    static final SagaDefinition<Sale> AUCTION = sale().startsOn(
+                    Bid.class, it -> new Sale(it.sale(), "", 0, 0, List.of()))
             .sleep("bidding", ofDays(7))
             .step("charge", Sales::charge)
             .updatesOn(Bid.class, Sale::bid, "bidding")

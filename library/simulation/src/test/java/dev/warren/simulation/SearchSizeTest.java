@@ -1,6 +1,5 @@
 package dev.warren.simulation;
 
-import dev.warren.saga.SagaStatus;
 import static dev.warren.simulation.Sales.CHARGE;
 import static dev.warren.simulation.Sales.REFUND;
 import static dev.warren.simulation.Sales.SALE;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.SagaStatus;
 import dev.warren.saga.StepBuilder;
 import dev.warren.simulation.Sales.Closed;
 import dev.warren.simulation.Sales.Sale;
@@ -45,7 +45,8 @@ class SearchSizeTest {
     @Test
     void a_search_beyond_its_budget_names_bounds_with_which_it_finishes() {
         assertThatThrownBy(SagaVerifier.of(THREE_CALLS, SALE).maxStates(2_000)::verify)
-                .hasMessageContainingAll("is not verified", "No sequence of up to", "With faultySteps(1), it is verified");
+                .hasMessageContainingAll(
+                        "is not verified", "No sequence of up to", "With faultySteps(1), it is verified");
 
         SagaVerifier.of(THREE_CALLS, SALE).maxStates(2_000).faultySteps(1).verify();
     }
@@ -54,7 +55,9 @@ class SearchSizeTest {
     void a_search_beyond_its_budget_still_finds_a_deep_fault_of_one_step() {
         var full = new Sale("s1", "bob", 90, 1, SALE.items());
         var verifier = SagaVerifier.of(THREE_CALLS, SALE)
-                .invariant("a full sale is never parked", it -> it.status() != SagaStatus.PARKED || !it.data().equals(full))
+                .invariant(
+                        "a full sale is never parked",
+                        it -> it.status() != SagaStatus.PARKED || !it.data().equals(full))
                 .maxStates(2_000);
 
         assertThatThrownBy(verifier::verify).hasMessageContaining("\"a full sale is never parked\" does not hold");
@@ -63,9 +66,13 @@ class SearchSizeTest {
     @Test
     void the_work_of_a_long_list_ends_the_search_long_before_the_number_of_states() {
         List<String> items = IntStream.range(0, 60).mapToObj(it -> "item" + it).toList();
-        var saga = sale().<String>forEach("item", Sale::items, it -> it, s -> s.call(REFUND, it -> it.item())
-                .timeout(ofMinutes(1))
-                .noCompensation());
+        var saga = sale().<String>forEach(
+                        "item",
+                        Sale::items,
+                        it -> it,
+                        s -> s.call(REFUND, it -> it.item())
+                                .timeout(ofMinutes(1))
+                                .noCompensation());
         var verifier = SagaVerifier.of(saga, new Sale("s1", "ann", 1, 0, items))
                 .budget(new Budget(Budget.MOST_STATES, 100_000));
 

@@ -40,9 +40,11 @@ class UpdateBugsTest {
 
     private static SagaDefinition<Sale> charging(Function<Sale, Object> request) {
         return sale().sleep("open", ofDays(1))
-                .step("charge", s -> s.call(CHARGE, request, (it, receipt) -> it)
-                        .timeout(ofMinutes(1))
-                        .compensate(REFUND, Sale::id))
+                .step(
+                        "charge",
+                        s -> s.call(CHARGE, request, (it, receipt) -> it)
+                                .timeout(ofMinutes(1))
+                                .compensate(REFUND, Sale::id))
                 .step("deliver", Sales::deliver);
     }
 
@@ -84,7 +86,8 @@ class UpdateBugsTest {
                 "has requested [100], which would now be [101]");
 
         SagaVerifier.verify(withoutEquals.updatesOn(Signed.class, (it, signed) -> it.counting(1)), SALE);
-        SagaVerifier.verify(charging(it -> it).updatesOn(Signed.class, (it, signed) -> it.counting(1), "deliver"), SALE);
+        SagaVerifier.verify(
+                charging(it -> it).updatesOn(Signed.class, (it, signed) -> it.counting(1), "deliver"), SALE);
     }
 
     @Test
@@ -102,27 +105,38 @@ class UpdateBugsTest {
     @Test
     void an_item_that_is_added_after_its_list_has_begun() {
         var saga = sale().sleep("open", ofDays(1))
-                .<String>forEach("item", Sale::items, it -> it, s -> s.call(REFUND, it -> it.item())
-                        .timeout(ofMinutes(1))
-                        .noCompensation())
+                .<String>forEach(
+                        "item",
+                        Sale::items,
+                        it -> it,
+                        s -> s.call(REFUND, it -> it.item())
+                                .timeout(ofMinutes(1))
+                                .noCompensation())
                 .step("deliver", Sales::deliver);
 
         assertFault(
                 SagaVerifier.of(saga.updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9)), SALE),
                 "would not run for a new item");
         assertFault(
-                SagaVerifier.of(saga.updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9), "deliver"), SALE),
+                SagaVerifier.of(
+                        saga.updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9), "deliver"), SALE),
                 "would not run for a new item");
         SagaVerifier.verify(saga.updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9), "open"), SALE);
     }
 
     @Test
     void an_update_that_is_kept_for_a_step_and_then_parks_it() {
-        var saga = sale().<String>forEach("item", Sale::items, it -> it, s -> s.call(REFUND, it -> it.item())
-                        .timeout(ofMinutes(1))
-                        .noCompensation())
-                .step("tell", s -> s.publish(Deliver.class, it -> new Deliver(it.id(), it.buyer()))
-                        .noCompensation())
+        var saga = sale().<String>forEach(
+                        "item",
+                        Sale::items,
+                        it -> it,
+                        s -> s.call(REFUND, it -> it.item())
+                                .timeout(ofMinutes(1))
+                                .noCompensation())
+                .step(
+                        "tell",
+                        s -> s.publish(Deliver.class, it -> new Deliver(it.id(), it.buyer()))
+                                .noCompensation())
                 .updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9), "tell");
 
         assertFault(SagaVerifier.of(saga, SALE), "needs an operator: The saga cannot apply Added");
@@ -130,8 +144,11 @@ class UpdateBugsTest {
 
     @Test
     void an_update_that_extends_a_loop_which_has_ended() {
-        var saga = sale().repeat("rates", it -> it.count() < 1, body -> body.step(
-                        "rate", s -> call(s, it -> it.counting(1)).noCompensation()))
+        var saga = sale().repeat(
+                        "rates",
+                        it -> it.count() < 1,
+                        body -> body.step(
+                                "rate", s -> call(s, it -> it.counting(1)).noCompensation()))
                 .step("deliver", Sales::deliver);
 
         assertFault(
@@ -166,7 +183,8 @@ class UpdateBugsTest {
         assertFault(
                 verifier.atEnd(
                         "eve never outbids bob",
-                        (it, done) -> it.status() != SagaStatus.COMPLETED || it.data().cents() != 70),
+                        (it, done) ->
+                                it.status() != SagaStatus.COMPLETED || it.data().cents() != 70),
                 "is started by an update");
     }
 
@@ -177,18 +195,20 @@ class UpdateBugsTest {
 
         assertFault(SagaVerifier.of(charging(stamped), SALE), "Step charge repeats the request", "under the same id");
         assertFault(
-                SagaVerifier.of(
-                                sale().step("charge", s -> call(s, it -> it).compensate(REFUND, stamped)),
-                                SALE),
+                SagaVerifier.of(sale().step("charge", s -> call(s, it -> it).compensate(REFUND, stamped)), SALE),
                 "repeats the request",
                 "is due for its retry");
         assertFault(
                 SagaVerifier.of(
-                        sale().step("tell", s -> s.publish(Closed.class, it -> new Closed(it.id(), "", clock.incrementAndGet()))
-                                .completesOn(Delivered.class)
-                                .timeout(ofMinutes(1))
-                                .retries(Retries.times(1, ofSeconds(1)))
-                                .noCompensation()),
+                        sale().step(
+                                        "tell",
+                                        s -> s.publish(
+                                                        Closed.class,
+                                                        it -> new Closed(it.id(), "", clock.incrementAndGet()))
+                                                .completesOn(Delivered.class)
+                                                .timeout(ofMinutes(1))
+                                                .retries(Retries.times(1, ofSeconds(1)))
+                                                .noCompensation()),
                         SALE),
                 "Step tell repeats the request");
     }
@@ -196,12 +216,19 @@ class UpdateBugsTest {
     @Test
     void a_retry_keeps_its_content_beside_an_update_or_a_parallel_reply() {
         SagaVerifier.verify(
-                sale().parallel(p -> p.step("discount", s -> call(s, it -> it.costing(90)).noCompensation())
+                sale().parallel(p -> p.step(
+                                "discount", s -> call(s, it -> it.costing(90)).noCompensation())
                         .step("charge", Sales::charge)),
                 SALE);
         SagaVerifier.of(
-                        sale().repeat("rates", it -> it.count() < 2, body -> body.step("charge", Sales::charge)
-                                        .step("count", s -> call(s, it -> it.counting(1)).noCompensation()))
+                        sale().repeat(
+                                        "rates",
+                                        it -> it.count() < 2,
+                                        body -> body.step("charge", Sales::charge)
+                                                .step(
+                                                        "count",
+                                                        s -> call(s, it -> it.counting(1))
+                                                                .noCompensation()))
                                 .updatesOn(Repriced.class, UpdateBugsTest::reprice),
                         SALE)
                 .faultySteps(1)
@@ -210,12 +237,18 @@ class UpdateBugsTest {
 
     @Test
     void items_that_are_retried_or_compensated_together_are_no_changed_requests() {
-        var saga = sale().<String>forEach("item", Sale::items, it -> it, s -> s.publish(
-                        Deliver.class, it -> new Deliver(it.data().id(), it.item()))
-                .completesOn(Delivered.class)
-                .timeout(ofMinutes(1))
-                .retries(Retries.times(1, ofSeconds(1)))
-                .compensate(Added.class, it -> new Added(it.data().id(), it.item())));
+        var saga = sale().<String>forEach(
+                        "item",
+                        Sale::items,
+                        it -> it,
+                        s -> s.publish(
+                                        Deliver.class,
+                                        it -> new Deliver(it.data().id(), it.item()))
+                                .completesOn(Delivered.class)
+                                .timeout(ofMinutes(1))
+                                .retries(Retries.times(1, ofSeconds(1)))
+                                .compensate(
+                                        Added.class, it -> new Added(it.data().id(), it.item())));
 
         SagaVerifier.verify(saga, SALE.adding("ink", 9));
     }
@@ -223,8 +256,10 @@ class UpdateBugsTest {
     @Test
     void a_notification_may_precede_an_update() {
         SagaVerifier.verify(
-                sale().step("offer", s -> s.publish(Closed.class, it -> new Closed(it.id(), it.buyer(), it.cents()))
-                                .noCompensation())
+                sale().step(
+                                "offer",
+                                s -> s.publish(Closed.class, it -> new Closed(it.id(), it.buyer(), it.cents()))
+                                        .noCompensation())
                         .step("deliver", s -> deliver(s))
                         .updatesOn(Repriced.class, UpdateBugsTest::reprice),
                 SALE);

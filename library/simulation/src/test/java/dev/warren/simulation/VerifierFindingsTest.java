@@ -150,7 +150,9 @@ class VerifierFindingsTest {
                 .noCompensation();
 
         assertFault(
-                saga().parallel(p -> p.step("room", Bookings::room).step("ask", retried)), SAMPLE, "because step room runs in parallel");
+                saga().parallel(p -> p.step("room", Bookings::room).step("ask", retried)),
+                SAMPLE,
+                "because step room runs in parallel");
         assertFault(
                 saga().step("ask", retried.andThen(s -> s.retries(Retries.times(2, ofSeconds(1))))),
                 SAMPLE,
