@@ -127,12 +127,16 @@ final class LoopChecks<T> {
                 .toList();
         for (int iteration = 10; iteration <= MOST_ITERATIONS; iteration *= 10) {
             for (LoopRun<T> run : runs) {
-                run.runUntil(iteration + 1, (before, input) -> {});
+                run.runUntil(Math.min(iteration, mostIterations(run.order)) + 1, (before, input) -> {});
                 if (!run.continues()) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static int mostIterations(Order order) {
+        return order == Order.SUCCESSES ? MOST_ITERATIONS : MOST_ITERATIONS / 10;
     }
 }

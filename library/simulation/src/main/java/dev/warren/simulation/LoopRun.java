@@ -29,12 +29,13 @@ final class LoopRun<T> {
 
     record Setting<T>(SagaDecider<T> decider, InstanceSteps<T> instance, String key, List<SagaInput> updates) {}
 
+    final Order order;
+
     /** A fixed seed keeps the verdict the same in every run. */
     private final Random random = new Random(1);
 
     private final Setting<T> setting;
     private final String loop;
-    private final Order order;
     private SagaState<T> saga;
     private boolean isStuck;
 

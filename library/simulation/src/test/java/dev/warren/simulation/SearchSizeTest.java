@@ -44,11 +44,11 @@ class SearchSizeTest {
 
     @Test
     void a_search_beyond_its_budget_names_bounds_with_which_it_finishes() {
-        assertThatThrownBy(SagaVerifier.of(THREE_CALLS, SALE).maxStates(2_000)::verify)
+        assertThatThrownBy(SagaVerifier.of(THREE_CALLS, SALE).maxStates(1_400)::verify)
                 .hasMessageContainingAll(
                         "is not verified", "No sequence of up to", "With faultySteps(1), it is verified");
 
-        SagaVerifier.of(THREE_CALLS, SALE).maxStates(2_000).faultySteps(1).verify();
+        SagaVerifier.of(THREE_CALLS, SALE).maxStates(1_400).faultySteps(1).verify();
     }
 
     @Test
@@ -58,7 +58,7 @@ class SearchSizeTest {
                 .invariant(
                         "a full sale is never parked",
                         it -> it.status() != SagaStatus.PARKED || !it.data().equals(full))
-                .maxStates(2_000);
+                .maxStates(1_400);
 
         assertThatThrownBy(verifier::verify).hasMessageContaining("\"a full sale is never parked\" does not hold");
     }
