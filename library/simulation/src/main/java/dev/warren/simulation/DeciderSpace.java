@@ -12,6 +12,7 @@ import dev.warren.simulation.DeciderWorld.Kind;
 import dev.warren.simulation.DeciderWorld.Message;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -62,8 +63,8 @@ final class DeciderSpace<S, I, F> implements StateSpace<DeciderWorld<S>> {
     }
 
     @Override
-    public Object key(DeciderWorld<S> world) {
-        return world;
+    public Key key(DeciderWorld<S> world) {
+        return new Key(world, new BitSet(0));
     }
 
     private DeciderWorld<S> send(DeciderWorld<S> world, Message message) {

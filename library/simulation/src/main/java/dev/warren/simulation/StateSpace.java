@@ -2,6 +2,7 @@ package dev.warren.simulation;
 
 import dev.warren.messaging.Decider;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -13,8 +14,20 @@ interface StateSpace<W> {
 
     W initial();
 
-    /** Returns a value that is equal for states with the same future. */
-    Object key(W world);
+    /**
+     * Identifies a state. One state covers another if it has equal facts and all of its options: it can then make the
+     * same moves and break the same rules, so the other needs no visit.
+     *
+     * @param options what may still happen but need not, such as a late answer
+     */
+    record Key(Object facts, BitSet options) {}
+
+    Key key(W world);
+
+    /** Returns the work so far, in the units of a {@link WorkMeter}. */
+    default long work() {
+        return 0;
+    }
 
     List<Move<W>> moves(W world);
 
