@@ -177,11 +177,15 @@ final class Description {
         if (!handlers.isEmpty() || !sagas.isEmpty()) {
             queues.put(service.queue(), new HashSet<>());
         }
-        for (var handler : declaredHandlers()) {
-            queues.computeIfAbsent(handler.queue(service), queue -> new HashSet<>())
-                    .add(handler.type());
+        var definitions = declaredHandlers();
+        for (var handler : definitions) {
+            var bound = queues.computeIfAbsent(handler.queue(service), queue -> new HashSet<>());
+            if (handler.sources().isEmpty()) {
+                bound.add(handler.type());
+            }
         }
-        Routes routes = routing.routes(name, events(), published, consumed);
+        var shared = queues.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Routes routes = routing.routes(this, shared, new ReservedQueues(service, definitions));
         return new Participant(
                 name, service.noun(), service.consumes(), requests, catchesUp, catchesUp, queues, routes);
     }
@@ -236,9 +240,10 @@ final class Description {
             boolean sharesTransactions = handler.execution().batchSize() > 1;
             if (!first.execution().equals(handler.execution())
                     || !first.limits().equals(handler.limits())
+                    || !first.sources().equals(handler.sources())
                     || (sharesTransactions && !Objects.equals(first.transactions(), handler.transactions()))) {
                 throw new IllegalArgumentException(
-                        "Handler %s has different concurrency, batching, limits or transactions for %s and %s; make them equal, or use two names"
+                        "Handler %s has different concurrency, batching, limits or transactions, or different queues, for %s and %s; make them equal, or use two names"
                                 .formatted(handler.name(), first.type(), handler.type()));
             }
         }
@@ -267,7 +272,8 @@ final class Description {
                 handler.timeout(),
                 body,
                 handler.transactions(),
-                handler.limits());
+                handler.limits(),
+                handler.sources());
     }
 
     void requireHandlers() {
@@ -298,6 +304,7 @@ final class Description {
                     "%s has no handler for %s. Add one with on(…), or start the service with a decider"
                             .formatted(name, without));
         }
+        Routing.warnOfSharedSources(participant().routes(), events(), declaredHandlers());
     }
 
     private void requireErasure(boolean isHandled) {

@@ -10,10 +10,13 @@ import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.HandlerDefinition.Execution;
 import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.limit.Limits;
+import dev.warren.messaging.topology.BrokerNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = STABLE)
 public final class HandlerBuilder<E> {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,119}");
 
     /** Handles an event in a transaction. Unlike a {@link Warren.Handler}, it may throw any checked exception. */
     @FunctionalInterface
@@ -60,6 +63,7 @@ public final class HandlerBuilder<E> {
     private @Nullable Retries retries;
     private @Nullable Duration timeout;
     private @Nullable Transactions ownTransactions;
+    private List<String> queues = List.of();
     Limits limits = Limits.NONE;
 
     HandlerBuilder(@Nullable String name, Class<E> event) {
@@ -88,6 +92,31 @@ public final class HandlerBuilder<E> {
      */
     public HandlerBuilder<E> nonTransactional(NonTransactional<? super E> handler) {
         nonTransactional = Objects.requireNonNull(handler, "handler");
+        return this;
+    }
+
+    /**
+     * Makes a named handler consume plain JSON from these existing queues, and nothing else. No other handler gets
+     * their messages. Warren neither declares nor binds the queues.
+     *
+     * <p>Duplicates are detected separately in each queue, by the {@code message_id} property. A message without one is
+     * handled at least once. If the handler has several event types, a message selects its type by the class name, the
+     * event name or an alias in its {@code __TypeId__} header or {@code type} property. To choose another id or
+     * selection, also name the queue in {@link WarrenBuilder#consumes(Class, java.util.function.Consumer)}.
+     */
+    public HandlerBuilder<E> queues(String... names) {
+        if (name == null) {
+            throw new IllegalArgumentException(
+                    "A handler of %s with queues(…) needs a name. Add it with handler(name, …)".formatted(event.getName()));
+        }
+        if (names.length == 0) {
+            throw invalid(name, "needs at least one name in queues(…)");
+        }
+        queues = Stream.of(names)
+                .map(it -> BrokerNames.checkNotEmpty("A queue name", it))
+                .distinct()
+                .sorted()
+                .toList();
         return this;
     }
 
@@ -214,7 +243,8 @@ public final class HandlerBuilder<E> {
                 timeout,
                 body,
                 ownTransactions,
-                limits);
+                limits,
+                queues);
     }
 
     private IllegalArgumentException invalid(String type, String problem) {

@@ -118,6 +118,10 @@ public final class HeldEvents {
 
     /** Records which types are handled in order. A new one needs the broker: no handler may wait for what its queue has never got. */
     void keepOrder(Waits.Task awaitBroker) throws SQLException, InterruptedException {
+        if (handlers.isEmpty()) {
+            // An instance that only publishes does not know which types the other instances consume.
+            return;
+        }
         Set<String> types = handlers.stream()
                 .filter(HandlerDefinition::ordered)
                 .map(it -> new Turns(participant, it.givenName()).orderedType(it.type()))

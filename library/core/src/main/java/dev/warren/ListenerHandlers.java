@@ -6,6 +6,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +20,7 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
             for (Class<?> event : listener.signature().events()) {
                 long unnamed = listeners.stream()
                         .filter(it -> it.signature().events().contains(event)
-                                && it.options().name().isEmpty())
+                                && nameOf(it).isEmpty())
                         .count();
                 try {
                     add(listener, event, unnamed);
@@ -34,8 +35,9 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         service.listeners.put(event, listener.name());
         listener.signature().genericEvent().ifPresent(this::readAs);
         Consumer<HandlerBuilder<E>> configure = handler -> configure(listener, handler);
-        if (!listener.options().name().isEmpty()) {
-            builder.handler(listener.options().name(), event, configure);
+        service.routing.temporaryQueues.putAll(listener.options().queues().temporary());
+        if (!nameOf(listener).isEmpty()) {
+            builder.handler(nameOf(listener), event, configure);
         } else if (unnamed == 1) {
             builder.handler(event, configure);
         } else {
@@ -48,6 +50,20 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
                     derivedName(listener, event));
             builder.handler(derivedName(listener, event), event, configure);
         }
+    }
+
+    /** Returns the given name, or one that follows from the listener's queues. It is stored, so it must never change. */
+    private static String nameOf(Listener listener) {
+        var queues = listener.options().queues().declared();
+        if (!listener.options().name().isEmpty() || queues.isEmpty()) {
+            return listener.options().name();
+        }
+        String name = queues.stream().sorted().collect(Collectors.joining("_")).replaceAll("[$#]\\{|}", "");
+        if (HandlerBuilder.NAME.matcher(name).matches()) {
+            return name;
+        }
+        String safe = name.replaceAll("[^A-Za-z0-9._-]", "_");
+        return "queue-" + safe.substring(0, Math.min(safe.length(), 100)) + "-" + Integer.toHexString(name.hashCode());
     }
 
     private void readAs(ParameterizedType event) {
@@ -72,6 +88,9 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
             listener.transaction().transactions().ifPresent(handler::transactions);
         } else {
             handler.nonTransactional((event, message) -> listener.call(event, () -> message));
+        }
+        if (!options.queues().declared().isEmpty()) {
+            handler.queues(options.queues().names().toArray(String[]::new));
         }
         if (options.concurrency() != 0) {
             handler.concurrency(options.concurrency());

@@ -1,33 +1,59 @@
 package dev.warren;
 
 import dev.warren.messaging.Routes;
+import dev.warren.messaging.handlers.HandlerDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Collects the existing exchanges and queues that a service uses, and checks that they can work together. */
 final class Routing {
+    private static final Logger log = LoggerFactory.getLogger(Routing.class);
 
     final Map<Class<?>, Routes.Destination> destinations = new HashMap<>();
     final List<SourceBuilder> sources = new ArrayList<>();
+    final Map<String, Routes.Temporary> temporaryQueues = new HashMap<>();
 
-    Routes routes(String service, Events events, Set<Class<?>> published, Set<Class<?>> consumed) {
+    /** The application's queues, whose messages are reported if nothing consumes them. */
+    final Set<String> watchedQueues = new HashSet<>();
+
+    /** @param consumed the types that reach a handler or a decider other than through a reserved queue */
+    Routes routes(Description service, Set<String> consumed, ReservedQueues reserved) {
+        Events events = service.events();
+        var built = new ArrayList<Routes.Source>();
+        for (SourceBuilder source : sources) {
+            built.add(source.build(service.name, events.definition(source.event()).name()));
+        }
+        var all = new ArrayList<Routes.Source>();
+        built.forEach(it -> all.add(selective(it, built)));
+        all.addAll(reserved.sources(events, service.upcasts.keySet(), built));
+        requireDistinct(all);
+        var routes = new Routes(publications(events, service.published), all, reserved.byName(temporaryQueues));
+        for (EventDefinition event : events.definitions()) {
+            var destination = destinations.get(event.type());
+            if (destination != null || routes.hasSource(event.name())) {
+                requireUnordered(event);
+            }
+            if (destination != null && consumed.contains(event.name()) && !routes.replacesExchange(event.name())) {
+                throw new IllegalArgumentException(
+                        ("%s is published to the exchange \"%s\", so this service's handlers would never receive it."
+                                        + " Declare that exchange with consumes(…) as well, or give each handler its queues")
+                                .formatted(event.name(), destination.exchange()));
+            }
+        }
+        return routes;
+    }
+
+    private Map<String, Routes.Publication> publications(Events events, Set<Class<?>> published) {
         var publications = new HashMap<String, Routes.Publication>();
         for (Class<?> type : published) {
             EventDefinition event = events.definition(type);
             var destination = destinations.get(type);
-            if (destination != null) {
-                requireUnordered(event);
-                if (consumed.contains(type)
-                        && sources.stream().noneMatch(it -> it.event().equals(type))) {
-                    throw new IllegalArgumentException(
-                            ("%s is published to the exchange \"%s\", so this service's handlers would never receive it."
-                                            + " Declare that exchange with consumes(…) as well")
-                                    .formatted(event.name(), destination.exchange()));
-                }
-            }
             publications.put(
                     event.name(),
                     new Routes.Publication(
@@ -35,15 +61,31 @@ final class Routing {
                             event.plainSubject() ? event::subjectText : null,
                             destination == null && event.journal()));
         }
-        var built = new ArrayList<Routes.Source>();
-        for (SourceBuilder source : sources) {
-            EventDefinition event = events.definition(source.event());
-            requireUnordered(event);
-            built.add(source.build(service, event.name()));
+        return publications;
+    }
+
+    /** Only warns, because all handlers may be meant to get the messages of all sources. */
+    static void warnOfSharedSources(Routes routes, Events events, List<HandlerDefinition> handlers) {
+        for (EventDefinition event : events.definitions()) {
+            var queues = routes.sources().stream()
+                    .filter(it -> it.type().equals(event.name()) && !routes.reserved().containsKey(it.queue()))
+                    .map(Routes.Source::queue)
+                    .distinct()
+                    .toList();
+            var names = handlers.stream()
+                    .filter(it -> it.type().equals(event.name()) && it.sources().isEmpty())
+                    .map(HandlerDefinition::name)
+                    .toList();
+            if (queues.size() > 1 && names.size() > 1) {
+                log.warn(
+                        "Each of the handlers {} gets the {} messages of all the queues {}. To give a handler only the"
+                                + " messages of its own queue, name that in @WarrenListener(queues = …) or the handler's"
+                                + " queues(…)",
+                        names,
+                        event.type().getName(),
+                        queues);
+            }
         }
-        var selective = built.stream().map(it -> selective(it, built)).toList();
-        requireDistinct(selective);
-        return new Routes(publications, selective);
     }
 
     private static void requireUnordered(EventDefinition event) {

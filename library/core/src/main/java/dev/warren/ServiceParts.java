@@ -122,6 +122,7 @@ final class ServiceParts {
         try {
             Objects.requireNonNull(check).beforeStart();
             C commands = serve.get();
+            engine.service().unconsumedQueues().add(service.routing.watchedQueues);
             requests();
             engine.service().awaitTables(timeout);
             lifecycle.start(Phase.APPLICATION, check::afterMigrations, check::close);

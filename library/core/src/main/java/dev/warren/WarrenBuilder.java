@@ -51,6 +51,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -321,7 +322,8 @@ public final class WarrenBuilder {
 
     /**
      * Makes the handlers of an event receive it as plain JSON from an existing queue or exchange, instead of from
-     * Warren's exchange. Call it once for each source.
+     * Warren's exchange. Call it once for each source. Each handler gets the messages of all sources, unless it names its
+     * {@linkplain HandlerBuilder#queues own queues}.
      *
      * {@snippet :
      * .consumes(Paid.class, from -> from.queue("legacy.paid").idFromField("paymentId"))
@@ -464,6 +466,16 @@ public final class WarrenBuilder {
     @API(status = API.Status.INTERNAL)
     public void listeners(List<Listener> listeners) {
         new ListenerHandlers(this, service).addAll(listeners);
+    }
+
+    /**
+     * Makes health report these queues of the application while they have messages but no consumer.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void watchQueues(List<String> queues) {
+        service.routing.watchedQueues.addAll(queues);
     }
 
     /**

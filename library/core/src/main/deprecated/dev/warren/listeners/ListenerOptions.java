@@ -40,6 +40,7 @@ public record ListenerOptions(
                 retryDelay,
                 maxRetryDelay,
                 noRetryFor,
-                Limits.NONE);
+                Limits.NONE,
+                ListenerAttributes.Queues.NONE);
     }
 }

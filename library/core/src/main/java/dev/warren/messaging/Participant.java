@@ -187,7 +187,11 @@ public record Participant(
 
     /** Returns the bindings of all the service's event queues, sorted by event type. */
     public List<Binding> bindings() {
-        return bindingsFor(hears);
+        var types = new TreeSet<>(hears);
+        if (!routes.reserved().isEmpty()) {
+            types.removeIf(type -> queues.values().stream().noneMatch(it -> it.contains(type)));
+        }
+        return bindingsFor(types);
     }
 
     /** Returns the bindings of one of the {@link #queues}, sorted by event type. */
@@ -198,7 +202,7 @@ public record Participant(
     private List<Binding> bindingsFor(Set<String> types) {
         return new TreeSet<>(types)
                 .stream()
-                        .filter(type -> !routes.hasSource(type))
+                        .filter(type -> !routes.replacesExchange(type))
                         .map(type -> new Binding(exchangeOf(type), type))
                         .toList();
     }

@@ -2,6 +2,8 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.Channel;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,15 +20,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param publications by event type; a type without an entry goes to the participant's own exchange
  * @param sources the queues with plain JSON, in the order in which they are matched
+ * @param reserved the source queues whose messages go to only one handler, by name
  */
 @API(status = INTERNAL)
-public record Routes(Map<String, Publication> publications, List<Source> sources) {
+public record Routes(Map<String, Publication> publications, List<Source> sources, Map<String, Reserved> reserved) {
 
     public static final Routes NONE = new Routes(Map.of(), List.of());
 
     public Routes {
         publications = Map.copyOf(publications);
         sources = List.copyOf(sources);
+        reserved = Map.copyOf(reserved);
+    }
+
+    public Routes(Map<String, Publication> publications, List<Source> sources) {
+        this(publications, sources, Map.of());
+    }
+
+    /**
+     * @param returnQueue Warren's queue for the handler's retries and redrives
+     * @param temporary null if the queue outlives its consumers
+     */
+    @ApiStatus.Internal
+    public record Reserved(String returnQueue, @Nullable Temporary temporary) {}
+
+    /** A queue that the broker deletes with its consumer, so the consumer's connection must declare and bind it. */
+    @ApiStatus.Internal
+    public interface Temporary {
+        void declare(Channel channel) throws IOException;
     }
 
     /**
@@ -64,6 +86,22 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
 
     public boolean hasSource(String type) {
         return sources.stream().anyMatch(it -> it.type().equals(type));
+    }
+
+    /** Returns whether the type's handlers, except those with reserved queues, get it from a source. */
+    public boolean replacesExchange(String type) {
+        return sources.stream().anyMatch(it -> it.type().equals(type) && !reserved.containsKey(it.queue()));
+    }
+
+    public boolean isReturnQueue(String queue) {
+        return reserved.values().stream().anyMatch(it -> it.returnQueue().equals(queue));
+    }
+
+    /** Returns whether a queue is a {@link Temporary} one, or the return queue of such a queue. */
+    public boolean isTemporary(String queue) {
+        return reserved.entrySet().stream()
+                .anyMatch(it -> it.getValue().temporary() != null
+                        && (it.getKey().equals(queue) || it.getValue().returnQueue().equals(queue)));
     }
 
     /** Returns the queues of all sources. */

@@ -19,8 +19,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,7 +154,11 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                 ListenerAttributes.limits(
                         context.resolveRequiredPlaceholders(annotation.rateLimit()),
                         annotation.circuitBreaker(),
-                        period -> duration("The period of rateLimit", period).orElseThrow()));
+                        period -> duration("The period of rateLimit", period).orElseThrow()),
+                new ListenerAttributes.Queues(
+                        List.of(annotation.queues()),
+                        Stream.of(annotation.queues()).map(context::resolveRequiredPlaceholders).toList(),
+                        Map.of()));
     }
 
     private Optional<Duration> duration(String attribute, String text) {

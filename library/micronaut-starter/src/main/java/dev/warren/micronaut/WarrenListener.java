@@ -41,6 +41,15 @@ public @interface WarrenListener {
     String name() default "";
 
     /**
+     * The existing queues from which the listener consumes, as with Micronaut RabbitMQ's {@code @Queue}. It then gets only their
+     * messages, and no other listener does; see {@link dev.warren.HandlerBuilder#queues}. Listeners for different
+     * classes can share a queue if their other attributes are equal. The default {@link #name} is this text.
+     *
+     * <p>A value can contain property placeholders.
+     */
+    String[] queues() default {};
+
+    /**
      * The number of dedicated threads in each instance, up to 1,000. A listener with dedicated threads also has a
      * dedicated queue. The default, 0, uses the shared thread.
      */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows what the application published, and delivers events to its listeners, without a broker or PostgreSQL. The bean
@@ -119,11 +120,21 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
+        deliver(null, event, headers);
+    }
+
+    /**
+     * Like {@link #deliver(Object, Map)}, for only the listener that has this queue in {@link WarrenListener#queues}. It is
+     * required if the listeners of a class have different queues; {@code ""} selects those that have none.
+     */
+    public void deliverFrom(String queue, Object event, Map<String, String> headers) {
+        deliver(queue, event, headers);
+    }
+
+    private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
         var received = backend.started().transmit(event);
         Class<?> type = received.event().getClass();
-        var listeners = beans.getBean(ListenerMethods.class).all().stream()
-                .filter(it -> it.signature().events().contains(type))
-                .toList();
+        var listeners = Listener.receiving(beans.getBean(ListenerMethods.class).all(), type, queue);
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("The application has no @WarrenListener for " + type.getName());
         }

@@ -36,6 +36,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         var properties = Binder.get(environment);
         var listeners = listeners(transaction);
         builder.listeners(listeners);
+        builder.watchQueues(new QueueBeans(beans).needingConsumers());
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
         builder.publishes(new DeclaredEvents(beans, environment).published(consumed));

@@ -4,6 +4,7 @@ import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.log.ProblemLog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Declarable;
 import org.springframework.amqp.core.Declarables;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -25,10 +26,10 @@ final class DeclarableBeans implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(DeclarableBeans.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    private final ListableBeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private volatile @Nullable CompletableFuture<Boolean> stopped;
 
-    DeclarableBeans(ListableBeanFactory beans) {
+    DeclarableBeans(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
     }
 
@@ -44,8 +45,9 @@ final class DeclarableBeans implements SmartLifecycle {
                 .flatMap(it ->
                         it instanceof RabbitAdmin admin && admin.isAutoStartup() ? Stream.of(admin) : Stream.empty())
                 .toList();
+        var takenOver = new ArrayList<>(new QueueBeans(beans).takeOverExclusive());
         var attempted = new CompletableFuture<Boolean>();
-        Waits.thread("declarations", () -> keepDeclared(admins, attempted, stopping))
+        Waits.thread("declarations", () -> keepDeclared(admins, takenOver, attempted, stopping))
                 .start();
         try {
             Waits.happens(attempted, INTERVAL);
@@ -55,7 +57,7 @@ final class DeclarableBeans implements SmartLifecycle {
     }
 
     private static void keepDeclared(
-            List<RabbitAdmin> admins, CompletableFuture<Boolean> attempted, CompletableFuture<Boolean> stopping)
+            List<RabbitAdmin> admins, List<String> takenOver, CompletableFuture<Boolean> attempted, CompletableFuture<Boolean> stopping)
             throws InterruptedException {
         var problems = new ProblemLog(log);
         boolean hasFailed = false;
@@ -67,7 +69,10 @@ final class DeclarableBeans implements SmartLifecycle {
                     if (hasFailed) {
                         admin.initialize();
                     }
+                    // A bean that used Spring AMQP during its creation has had them declared on that connection.
+                    takenOver.forEach(admin::deleteQueue);
                 }
+                takenOver.clear();
                 hasFailed = false;
                 problems.allEnded("The application's Queue, Exchange and Binding beans are declared");
             } catch (RuntimeException e) {

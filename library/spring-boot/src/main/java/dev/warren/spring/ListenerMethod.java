@@ -95,7 +95,12 @@ record ListenerMethod(
                 ListenerAttributes.limits(
                         String.valueOf(beans.resolveEmbeddedValue(options.rateLimit())),
                         options.circuitBreaker(),
-                        DurationStyle::detectAndParse));
+                        DurationStyle::detectAndParse),
+                new QueueBeans(beans).resolve(List.of(options.queues())));
+    }
+
+    List<String> queues() {
+        return checked(() -> new QueueBeans(beans).resolve(List.of(options.queues())).names());
     }
 
     /** Returns the name in the annotation, or the class name for an event that is declared on the builder. */

@@ -44,7 +44,7 @@ class WarrenAutoConfiguration {
     static final class DatabaseInitialized {}
 
     @Bean
-    DeclarableBeans warrenDeclarableBeans(ListableBeanFactory beans) {
+    DeclarableBeans warrenDeclarableBeans(ConfigurableListableBeanFactory beans) {
         return new DeclarableBeans(beans);
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -112,11 +113,21 @@ public final class WarrenTester {
 
     /** Like {@link #deliver(Object)}, with the headers that {@link MessageMetadata#headers()} returns. */
     public void deliver(Object event, Map<String, String> headers) {
+        deliver(null, event, headers);
+    }
+
+    /**
+     * Like {@link #deliver(Object, Map)}, for only the listener that has this queue in {@link WarrenListener#queues}. It is
+     * required if the listeners of a class have different queues; {@code ""} selects those that have none.
+     */
+    public void deliverFrom(String queue, Object event, Map<String, String> headers) {
+        deliver(queue, event, headers);
+    }
+
+    private void deliver(@Nullable String queue, Object event, Map<String, String> headers) {
         var received = backend.transmit(event);
         Class<?> type = received.event().getClass();
-        var listeners = application.listeners().stream()
-                .filter(it -> it.signature().events().contains(type))
-                .toList();
+        var listeners = Listener.receiving(application.listeners(), type, queue);
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException(
                     "This context has no @WarrenListener for %s. In a test slice, add the listener's class with @Import"

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +108,11 @@ public final class Bindings implements Upkeep {
             factory.setPassword(management.password());
         }
         return factory;
+    }
+
+    @ApiStatus.Internal
+    public ManagementApi management() {
+        return management;
     }
 
     public void measure(MeterRegistry meters) {

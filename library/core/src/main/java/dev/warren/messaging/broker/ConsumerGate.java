@@ -5,6 +5,7 @@ import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.log.ProblemLog;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 import org.jetbrains.annotations.ApiStatus;
@@ -60,6 +61,15 @@ public final class ConsumerGate implements Listener.Gate {
             probeIfDue(isConsuming);
         }
         return failure == null;
+    }
+
+    /** Returns a gate that never opens, but probes the database as that of a running consumer does. */
+    public Listener.Gate closed() {
+        var hasProbed = new AtomicBoolean();
+        return isConsuming -> {
+            var unused = isOpen(hasProbed.getAndSet(true));
+            return false;
+        };
     }
 
     private synchronized void probeIfDue(boolean isConsuming) {

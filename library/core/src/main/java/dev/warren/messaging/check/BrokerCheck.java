@@ -114,7 +114,7 @@ final class BrokerCheck {
             }
         }
         for (String queue : service.routes().queues()) {
-            if (!topology.queues().contains(queue)) {
+            if (!topology.queues().contains(queue) && !service.routes().isTemporary(queue)) {
                 requireForeign("queue " + queue, probes.findQueue(queue));
             }
         }

@@ -47,6 +47,7 @@ final class PolicyCheck {
                 new PolicyCheck(deployment, overview.path("rabbitmq_version").asText());
         var queues = new TreeSet<>(topology.queues());
         queues.addAll(deployment.service().routes().queues());
+        queues.removeIf(deployment.service().routes()::isTemporary);
         for (String queue : queues) {
             JsonNode expected = topology.arguments(queue);
             String type = expected.path("x-queue-type").asText("classic");

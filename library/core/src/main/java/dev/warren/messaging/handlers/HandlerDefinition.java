@@ -7,7 +7,11 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.limit.Limits;
+import dev.warren.messaging.topology.BrokerNames;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordered whether events about one subject are handled in order
  * @param timeout null for {@code messaging.handlers.timeout}
  * @param transactions null for the service's
+ * @param sources the existing queues that are reserved for it, sorted; if there are any, it gets no other messages
  */
 @API(status = INTERNAL)
 public record HandlerDefinition(
@@ -29,7 +34,21 @@ public record HandlerDefinition(
         @Nullable Duration timeout,
         Body body,
         @Nullable Transactions transactions,
-        Limits limits) {
+        Limits limits,
+        List<String> sources) {
+
+    public HandlerDefinition(
+            @Nullable String givenName,
+            String type,
+            boolean ordered,
+            Execution execution,
+            Retries retries,
+            @Nullable Duration timeout,
+            Body body,
+            @Nullable Transactions transactions,
+            Limits limits) {
+        this(givenName, type, ordered, execution, retries, timeout, body, transactions, limits, List.of());
+    }
 
     public HandlerDefinition(
             @Nullable String givenName,
@@ -65,7 +84,15 @@ public record HandlerDefinition(
     }
 
     public String queue(Participant service) {
-        return hasOwnQueue() ? service.handlerQueue(name()) : service.queue();
+        if (sources.isEmpty()) {
+            return hasOwnQueue() ? service.handlerQueue(name()) : service.queue();
+        }
+        // Named after the sources, so that a retry returns to the instances that consume the same ones.
+        String joined = String.join("+", sources);
+        String queue = service.name() + ".queue." + joined + ".events";
+        return BrokerNames.fits(queue)
+                ? queue
+                : service.name() + ".queue." + UUID.nameUUIDFromBytes(joined.getBytes(StandardCharsets.UTF_8)) + ".events";
     }
 
     Recipient recipient(Participant service) {

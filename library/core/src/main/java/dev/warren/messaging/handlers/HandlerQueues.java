@@ -14,6 +14,7 @@ import dev.warren.messaging.broker.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,8 @@ final class HandlerQueues {
     private final BiConsumer<String, Delivery> receiver;
     private final Map<String, HandlerDefinition> handlers = new TreeMap<>();
     private final Set<String> batched;
-    private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
+    private final Map<String, List<Listener>> listeners = new ConcurrentHashMap<>();
+    private final Map<String, SourceQueue> sources = new ConcurrentHashMap<>();
     private final Map<String, Channel> channels = new ConcurrentHashMap<>();
     private final List<Listener> formerQueues = new CopyOnWriteArrayList<>();
     private final Set<String> paused = ConcurrentHashMap.newKeySet();
@@ -120,9 +123,14 @@ final class HandlerQueues {
                 }
             }
         };
-        var listener = new Listener(broker.link(), queue, prefetch(handler), upkeep, it -> receiver.accept(queue, it));
-        listeners.put(handler.name(), listener);
-        listener.start(broker.gate());
+        Consumer<Delivery> toHandler = it -> receiver.accept(queue, it);
+        var all = new ArrayList<>(List.of(new Listener(broker.link(), queue, prefetch(handler), upkeep, toHandler)));
+        for (String source : handler.sources()) {
+            all.add(sources.computeIfAbsent(source, it -> new SourceQueue(it, service.routes(), broker))
+                    .newListener(prefetch(handler), toHandler));
+        }
+        listeners.put(handler.name(), all);
+        all.forEach(it -> it.start(broker.gate()));
     }
 
     /**
@@ -185,6 +193,7 @@ final class HandlerQueues {
             return "not consuming yet";
         }
         return listeners.values().stream()
+                .flatMap(List::stream)
                 .map(Listener::trouble)
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -218,10 +227,11 @@ final class HandlerQueues {
     }
 
     private void stop(String name) throws InterruptedException {
-        Listener listener = listeners.remove(name);
+        List<Listener> running = Objects.requireNonNullElse(listeners.remove(name), List.of());
         try {
             // First, or the broker would deliver the requeued messages here again.
-            if (listener != null) {
+            running.forEach(Listener::stop);
+            for (Listener listener : running) {
                 listener.close();
             }
         } finally {
@@ -253,7 +263,7 @@ final class HandlerQueues {
     /** Cancels the consumers without waiting. Their channels stay open for acknowledgements. */
     synchronized void close() {
         closed = true;
-        listeners.values().forEach(Listener::stop);
+        listeners.values().forEach(it -> it.forEach(Listener::stop));
         formerQueues.forEach(Listener::stop);
     }
 }

@@ -279,8 +279,11 @@ public final class Handlers implements QueueConsumer {
     }
 
     @Override
-    public boolean mayWait(String queue) {
+    public boolean mayWait(String consumed) {
+        var reserved = service.routes().reserved().get(consumed);
+        String queue = reserved == null ? consumed : reserved.returnQueue();
         return monitor.hasLongCall(queue)
+                || (application.handlers().isEmpty() && queue.equals(service.queue()))
                 || application.handlers().stream()
                         .anyMatch(it -> it.hasOwnQueue()
                                 && isHeldBack(it.name())

@@ -1,6 +1,7 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.messaging.MessageMetadata;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,32 @@ public record Listener(
     public static IllegalStateException invalid(String name, IllegalArgumentException reason) {
         return new IllegalStateException(
                 "Invalid @WarrenListener on %s: %s".formatted(name, reason.getMessage()), reason);
+    }
+
+    /**
+     * Returns the listeners that would get one message.
+     *
+     * @param queue null if the caller has named none
+     * @throws IllegalArgumentException if that depends on the queue, or no listener of the event has this queue
+     */
+    public static List<Listener> receiving(List<Listener> all, Class<?> event, @Nullable String queue) {
+        var listeners = all.stream()
+                .filter(it -> it.signature().events().contains(event))
+                .toList();
+        var queues = listeners.stream()
+                .map(it -> it.options().queues().names())
+                .distinct()
+                .toList();
+        if (queue == null ? queues.size() > 1 : listeners.stream().noneMatch(it -> it.consumes(queue))) {
+            throw new IllegalArgumentException(
+                    "The listeners of %s have the queues %s. Name one in deliverFrom(…), or \"\" for the listeners without queues"
+                            .formatted(event.getName(), queues));
+        }
+        return listeners.stream().filter(it -> queue == null || it.consumes(queue)).toList();
+    }
+
+    private boolean consumes(String queue) {
+        return queue.isEmpty() ? options.queues().names().isEmpty() : options.queues().names().contains(queue);
     }
 
     /** Calls the method on this thread, and blocks until its result is complete. */

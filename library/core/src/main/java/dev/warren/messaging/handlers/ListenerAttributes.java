@@ -1,9 +1,11 @@
 package dev.warren.messaging.handlers;
 
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.Routes;
 import dev.warren.messaging.limit.Limits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -22,7 +24,16 @@ public record ListenerAttributes(
         Optional<Duration> retryDelay,
         Optional<Duration> maxRetryDelay,
         List<Class<? extends Throwable>> noRetryFor,
-        Limits limits) {
+        Limits limits,
+        Queues queues) {
+
+    /**
+     * @param declared the attribute as it is written, which is the same in all instances
+     * @param names its resolved values
+     */
+    public record Queues(List<String> declared, List<String> names, Map<String, Routes.Temporary> temporary) {
+        public static final Queues NONE = new Queues(List.of(), List.of(), Map.of());
+    }
 
     private static final int SCHEDULE_OF_THE_EVENT = -1;
     private static final Pattern RATE = Pattern.compile("([0-9]{1,9})/([0-9P].*)");

@@ -118,7 +118,8 @@ public record PendingWork(Participant service, Dependencies infrastructure, Open
 
     private Set<String> queues() {
         var queues = new TreeSet<>(service.queues().keySet());
-        queues.addAll(service.routes().queues());
+        // Another connection cannot look at an exclusive queue.
+        service.routes().queues().stream().filter(it -> !service.routes().isTemporary(it)).forEach(queues::add);
         Participant.RETRY_QUEUE_DELAYS.forEach(delay -> queues.add(service.retryQueue(delay)));
         queues.add(service.deadQueue());
         return queues;

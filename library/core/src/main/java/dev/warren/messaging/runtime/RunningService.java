@@ -17,8 +17,10 @@ import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.health.KnownQueues;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.StoredWork;
+import dev.warren.messaging.health.UnconsumedQueues;
 import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
@@ -78,6 +80,7 @@ public final class RunningService {
     private final Registry registry;
     private final GapWatch gaps;
     private final Recovery recovery;
+    private final UnconsumedQueues unconsumed;
     private final CountDownLatch tables = new CountDownLatch(1);
     private volatile Optional<Requests> requests = Optional.empty();
 
@@ -142,6 +145,10 @@ public final class RunningService {
                 timeout -> runtime.awaitConsuming(timeout) == null && runtime.databaseTrouble() == null,
                 meters);
         recovery = new Recovery(recoverable, gaps, runtime.dryRun());
+        unconsumed = new UnconsumedQueues(
+                new KnownQueues(participant, dependencies.database(), bindings.management()),
+                links.consuming(),
+                engine.progress().threshold());
     }
 
     private RecoveryContext recoveryContext(Deliveries deliveries) {
@@ -151,8 +158,9 @@ public final class RunningService {
                 participant,
                 contract,
                 types.stream()
-                        .filter(type -> !participant.routes().hasSource(type))
+                        .filter(type -> !participant.routes().replacesExchange(type))
                         .flatMap(type -> deliveries.routes(type).stream()
+                                .filter(it -> !participant.routes().isReturnQueue(it.queue()))
                                 .map(it -> new Subscriber(it.recipient(), type, it.queue())))
                         .toList(),
                 types.stream()
@@ -232,6 +240,7 @@ public final class RunningService {
         lifecycle.start(
                 Phase.MAINTENANCE, () -> deadLetters.start(links.consuming(), runtime::isAtRest), deadLetters::close);
         lifecycle.start(Phase.MONITORING, engine.progress()::start, engine.progress()::close);
+        lifecycle.start(Phase.MONITORING, unconsumed::start, unconsumed::close);
         // A caller that has waited for the tables may submit a command at once.
         runtime.open();
         tables.countDown();
@@ -307,6 +316,7 @@ public final class RunningService {
         details.put("deadLetters", deadLetters.parked());
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
         gaps.describe(details);
+        unconsumed.describe(details);
         Optional.of(runtime.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
         retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
         registry.problem().ifPresent(it -> details.put("registry", it));
@@ -342,6 +352,10 @@ public final class RunningService {
 
     public OpenDeliveries openDeliveries() {
         return connector.deliveries();
+    }
+
+    public UnconsumedQueues unconsumedQueues() {
+        return unconsumed;
     }
 
     public Registry registry() {

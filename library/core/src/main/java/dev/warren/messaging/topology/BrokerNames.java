@@ -13,8 +13,12 @@ public final class BrokerNames {
 
     private BrokerNames() {}
 
+    public static boolean fits(String name) {
+        return name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
+    }
+
     public static String check(String what, @Nullable String name) {
-        if (name == null || name.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+        if (name == null || !fits(name)) {
             throw new IllegalArgumentException("%s must be text of at most %s bytes but was %s"
                     .formatted(what, MAX_BYTES, MessageSize.shortened(String.valueOf(name))));
         }

@@ -36,6 +36,9 @@ public final class Definitions {
     /** No caller waits longer, whatever its own deadline says. */
     private static final long LONGEST_REQUEST_MILLIS = 60_000;
 
+    /** How long the queue for the retries of a temporary queue outlives its instance. */
+    private static final long UNUSED_MILLIS = Duration.ofHours(1).toMillis();
+
     private static final int MOST_REQUESTS = 10_000;
 
     /** A low limit would destroy healthy messages of a crashing neighbour; none at all parks at the first return on 3.10. */
@@ -126,7 +129,8 @@ public final class Definitions {
         queue(participant.deadQueue(), "quorum", lossless());
         for (String queue : participant.queues().keySet()) {
             if (!queue.equals(participant.queue())) {
-                queue(queue, "quorum", lossless());
+                boolean isTemporary = participant.routes().isTemporary(queue);
+                queue(queue, "quorum", isTemporary ? lossless().put("expires", UNUSED_MILLIS) : lossless());
             }
             participant.bindings(queue).forEach(it -> binding(it.exchange(), queue, it.routingKey()));
             own(participant, queue);
