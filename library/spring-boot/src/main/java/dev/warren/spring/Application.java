@@ -7,12 +7,16 @@ import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.broker.ManagementAddress;
+import dev.warren.messaging.encoding.EventSources;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerTransaction;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -22,6 +26,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /** Derives a service from the application's beans, events and properties. */
 record Application(ConfigurableListableBeanFactory beans, Environment environment, TransactionOperations transactions) {
+    private static final Logger log = LoggerFactory.getLogger(Application.class);
 
     /**
      * Returns a builder that lacks only the database and the broker.
@@ -39,13 +44,15 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         builder.watchQueues(new QueueBeans(beans).needingConsumers());
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));
-        builder.publishes(new DeclaredEvents(beans, environment).published(consumed));
+        Class<?>[] published = new DeclaredEvents(beans, environment).published(consumed);
+        builder.publishes(published);
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
-        properties
-                .bind("warren.json", ApplicationJson.class)
-                .orElseGet(() -> ApplicationJson.DEFAULT)
-                .applyTo(builder, beans);
+        var json = properties.bind("warren.json", ApplicationJson.class).orElseGet(() -> ApplicationJson.DEFAULT);
+        json.applyTo(builder, beans);
+        if (json == ApplicationJson.APPLICATION) {
+            Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::warnOfSource);
+        }
         beans.getBeanProvider(OpenTelemetry.class).ifUnique(builder::tracing);
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())
@@ -54,6 +61,13 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                         .ifBound(value -> builder.set(setting.name(), value)));
         all(WarrenCustomizer.class).forEach(it -> it.customize(builder));
         return builder;
+    }
+
+    private static void warnOfSource(Class<?> event) {
+        log.warn(
+                "With warren.json=application, {} may be sent with all properties of its source. Override getSource() with"
+                        + " a method that returns only what may be sent, or make the event a record",
+                event.getName());
     }
 
     /** Warren parses the management URIs itself, because Spring's errors would show their passwords. */

@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
+import dev.warren.messaging.log.ProblemLog;
 import dev.warren.spring.EventOrigins.Origin;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
     private final ConfigurableListableBeanFactory beans;
     private final Mode mode;
     private final EventOrigins origins = new EventOrigins();
+    private final ProblemLog unsent = new ProblemLog(log);
     private final Map<Class<?>, Boolean> leftToApplication = new ConcurrentHashMap<>();
 
     /** Not injected: Spring creates a listener for the first event, which can precede the application's database. */
@@ -54,18 +56,38 @@ final class DomainEvents implements ApplicationListener<ApplicationEvent>, Order
         Object event = published instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : published;
         Backend target = backend;
         if (target == null) {
-            if (event.getClass().isAnnotationPresent(Event.class)) {
+            if (isEvent(event.getClass())) {
                 log.warn(
                         "The Spring event {} is not sent to the broker, because Warren has not started yet. Publish it"
                                 + " after all beans are initialized, for example in an ApplicationRunner",
                         event.getClass().getName());
             }
-        } else if (target.publishes(event)
-                && !origins.is(event, Origin.WARREN)
-                && !isLeftToApplication(event.getClass())) {
+        } else if (!target.publishes(event)) {
+            if (isEvent(event.getClass()) && !origins.is(event, Origin.WARREN)) {
+                reportUnsent(event.getClass());
+            }
+        } else if (!origins.is(event, Origin.WARREN) && !isLeftToApplication(event.getClass())) {
             target.publishInAnyTransaction(event);
             origins.remember(event, Origin.SPRING);
         }
+    }
+
+    /** Includes a subclass, which does not inherit the annotation and is therefore never sent. */
+    private static boolean isEvent(@Nullable Class<?> type) {
+        return type != null && (type.isAnnotationPresent(Event.class) || isEvent(type.getSuperclass()));
+    }
+
+    private void reportUnsent(Class<?> type) {
+        Event event = type.getAnnotation(Event.class);
+        String remedy = event == null
+                ? "only its superclass has @Event. Annotate it too, and list its prefix in warren.publishes"
+                : ("the application does not publish %s. Add \"%s\" to warren.publishes, and if the class is outside the"
+                                + " application's packages, its package to warren.event-packages")
+                        .formatted(event.value(), event.value().replaceFirst("\\..*", ""));
+        unsent.occurred(
+                type.getName(),
+                "The Spring event %s is not sent to the broker, so no @WarrenListener gets it, because %s"
+                        .formatted(type.getName(), remedy));
     }
 
     private boolean isLeftToApplication(Class<?> event) {

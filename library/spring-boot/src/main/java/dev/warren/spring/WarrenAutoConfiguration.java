@@ -3,6 +3,7 @@ package dev.warren.spring;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -14,6 +15,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.ReactiveTransactionManager;
 
 /** Runs Warren on the application's own database, transactions, broker and metrics. */
 @AutoConfiguration
@@ -22,12 +24,22 @@ import org.springframework.transaction.PlatformTransactionManager;
 })
 class WarrenAutoConfiguration {
 
-    WarrenAutoConfiguration(Environment environment) {
+    WarrenAutoConfiguration(Environment environment, ListableBeanFactory beans) {
         // The condition takes every value but "false" for true, so a typo would start Warren against a real broker.
         String enabled = environment.getProperty("warren.enabled", "true");
         if (!enabled.equalsIgnoreCase("true")) {
             throw new IllegalStateException("warren.enabled must be true or false but was \"%s\"".formatted(enabled));
         }
+        if (has(beans, ReactiveTransactionManager.class)
+                && !(has(beans, DataSource.class) && has(beans, PlatformTransactionManager.class))) {
+            throw new IllegalStateException("Warren does not support R2DBC or other reactive transactions: it stores events"
+                    + " in the application's JDBC transaction. Define a DataSource and a JdbcTransactionManager bean, and"
+                    + " publish events in that manager's transactions");
+        }
+    }
+
+    private static boolean has(ListableBeanFactory beans, Class<?> type) {
+        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type).length > 0;
     }
 
     /**

@@ -22,12 +22,16 @@ public final class TableOwner {
     private static final String ADMITS_GUESTS = "*";
 
     /** A copy of a database or a schema has the same id under another name. A failover changes neither. */
-    private static final String LOCATION =
-            "concat_ws(' ', warren_services.id, current_database(), (pg_identify_object('pg_class'::regclass, tableoid, 0)).schema)";
+    private static final String LOCATION = "warren_services.id || " + place("tableoid");
+
+    /** A test that empties all tables deletes the id, so only the place is left to compare. */
+    private static final String IS_EMPTIED = "not exists (select from /*warren.*/warren_services) and substr(own, 37) = "
+            + place("/*warren.*/'warren_services'::regclass");
 
     /** An SQL condition that is true if the connection sees the tables of the {@link #location} that is bound to it. */
     public static final String IS_AT_LOCATION =
-            "exists (select from /*warren.*/warren_services where " + LOCATION + " = ?)";
+            "(select exists (select from /*warren.*/warren_services where %s = own) or (%s) from (select ?::text) as given (own))"
+                    .formatted(LOCATION, IS_EMPTIED);
 
     private static final String SELECT =
             "select name, is_guest, " + LOCATION + " as location from /*warren.*/warren_services order by name";
@@ -45,6 +49,11 @@ public final class TableOwner {
     public TableOwner(Participant service, DataSource database) {
         this.service = service;
         this.database = database;
+    }
+
+    private static String place(String table) {
+        return "concat_ws(' ', '', current_database(), (pg_identify_object('pg_class'::regclass, %s, 0)).schema)"
+                .formatted(table);
     }
 
     /** Returns why the service must not use these tables, or nothing once it is registered. */

@@ -133,14 +133,28 @@ public final class Migrations {
         var turn = Turn.await(as);
         try {
             for (Series scripts : series) {
-                MigrateResult result = migrate(as, scripts);
-                if (scripts.equals(OF_THE_RUNTIME)
-                        && result.migrations.stream().anyMatch(it -> "001".equals(it.version))) {
-                    Sql.transact(as, it -> Sql.update(it, Schema.of(database).resolve(ADMIT_NO_GUESTS)));
+                if (scripts.equals(OF_THE_RUNTIME)) {
+                    migrateRuntime(as);
+                } else {
+                    migrate(as, scripts);
                 }
             }
         } finally {
             turn.end();
+        }
+    }
+
+    private void migrateRuntime(DataSource as) throws SQLException {
+        var history = new EmptiedHistory(Schema.of(database));
+        Sql.transact(as, history::restore);
+        var applied = migrate(as, OF_THE_RUNTIME).migrations.stream()
+                .map(it -> Integer.valueOf(it.version))
+                .toList();
+        if (applied.contains(1)) {
+            Sql.transact(as, it -> Sql.update(it, Schema.of(database).resolve(ADMIT_NO_GUESTS)));
+        }
+        if (!applied.isEmpty()) {
+            Sql.transact(as, it -> history.remember(it, applied.getLast()));
         }
     }
 

@@ -17,11 +17,12 @@ import org.apiguardian.api.API;
 @API(status = INTERNAL)
 public class Publishing {
 
-    /** Until when it went well; locks the row. */
+    /** Until when it went well; locks the row. Without the row, as after a test has emptied all tables, that is now. */
     public Instant lastAt(Connection transaction) throws SQLException {
         String lock =
                 "select last_at" + TransactionLease.of(transaction).column() + " from /*warren.*/publishing for update";
-        return Sql.select(transaction, lock, row -> row.time("last_at")).getFirst();
+        var rows = Sql.select(transaction, lock, row -> row.time("last_at"));
+        return (rows.isEmpty() ? Sql.select(transaction, "select now()", row -> row.time("now")) : rows).getFirst();
     }
 
     /** It goes well now. */
