@@ -107,7 +107,8 @@ public final class HandlerBuilder<E> {
     public HandlerBuilder<E> queues(String... names) {
         if (name == null) {
             throw new IllegalArgumentException(
-                    "A handler of %s with queues(…) needs a name. Add it with handler(name, …)".formatted(event.getName()));
+                    "A handler of %s with queues(…) needs a name. Add it with handler(name, …)"
+                            .formatted(event.getName()));
         }
         if (names.length == 0) {
             throw invalid(name, "needs at least one name in queues(…)");

@@ -42,8 +42,10 @@ final class ReservedQueues {
 
     Map<String, Routes.Reserved> byName(Map<String, Routes.Temporary> temporary) {
         var reserved = new HashMap<String, Routes.Reserved>();
-        handlers.forEach((queue, handler) ->
-                reserved.put(queue, new Routes.Reserved(handler.getFirst().queue(service), temporary.get(queue))));
+        handlers.forEach((queue, handler) -> reserved.put(
+                queue,
+                new Routes.Reserved(
+                        handler.getFirst().name(), handler.getFirst().queue(service), temporary.get(queue))));
         return reserved;
     }
 

@@ -27,7 +27,8 @@ final class Routing {
         Events events = service.events();
         var built = new ArrayList<Routes.Source>();
         for (SourceBuilder source : sources) {
-            built.add(source.build(service.name, events.definition(source.event()).name()));
+            built.add(
+                    source.build(service.name, events.definition(source.event()).name()));
         }
         var all = new ArrayList<Routes.Source>();
         built.forEach(it -> all.add(selective(it, built)));
@@ -68,7 +69,8 @@ final class Routing {
     static void warnOfSharedSources(Routes routes, Events events, List<HandlerDefinition> handlers) {
         for (EventDefinition event : events.definitions()) {
             var queues = routes.sources().stream()
-                    .filter(it -> it.type().equals(event.name()) && !routes.reserved().containsKey(it.queue()))
+                    .filter(it ->
+                            it.type().equals(event.name()) && !routes.reserved().containsKey(it.queue()))
                     .map(Routes.Source::queue)
                     .distinct()
                     .toList();

@@ -55,7 +55,8 @@ final class ServiceEvents {
     /** Plain JSON on other teams' exchanges has no CloudEvents headers, and its contract is not this service's. */
     private static boolean usesWarrensExchange(Participant participant, String type) {
         return publishesToWarrensExchange(participant, type)
-                || participant.bindings().stream().anyMatch(it -> it.routingKey().equals(type));
+                || participant.bindings().stream()
+                        .anyMatch(it -> it.routingKey().equals(type));
     }
 
     private static boolean publishesToWarrensExchange(Participant participant, String type) {

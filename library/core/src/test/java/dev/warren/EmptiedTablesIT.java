@@ -47,7 +47,8 @@ class EmptiedTablesIT {
         await().until(() -> !workshop.texts("select service from warren_markers where cardinality(written) > 2")
                 .isEmpty());
         warren.awaitIdle(Await.LIMIT);
-        assertThat(workshop.texts("select gap_id from warren_markers where gap_id is not null")).isEmpty();
+        assertThat(workshop.texts("select gap_id from warren_markers where gap_id is not null"))
+                .isEmpty();
         assertThat(warren.health()).doesNotContainKey("gap");
     }
 

@@ -83,12 +83,18 @@ class ReservedQueuesIT {
                 .retries(Job.class, Retries.NONE)
                 .on(Job.class, storing("before")));
         workshop.awaitDeadLetters(1);
+        workshop.publish(new Job("history"), new Note("history"));
+        before.awaitIdle(Await.LIMIT);
         before.close();
         Warren warren = workshop.start(workshop.service()
+                .catchesUp()
                 .handler("open", Job.class, storing("open", "opened", "reopened"))
                 .handler("close", Job.class, storing("close", "closed"))
-                .handler("close", Note.class, it -> it.queues("closed")
-                        .transactional((note, transaction) -> store(transaction, "note " + note.name())))
+                .handler(
+                        "close",
+                        Note.class,
+                        it -> it.queues("closed")
+                                .transactional((note, transaction) -> store(transaction, "note " + note.name())))
                 .on(Job.class, storing("event")));
 
         for (String queue : List.of("opened", "opened", "reopened", "closed")) {
@@ -100,8 +106,17 @@ class ReservedQueuesIT {
         send("closed", "3", Job.class, "flaky");
         send("reopened", "4", Job.class, "broken");
         workshop.publish(new Job("published"));
-        awaitAlsoDone(warren, "open one id", "open one id", "close one id", "open no id", "open no id",
-                "note other class", "close flaky", "event published");
+        awaitAlsoDone(
+                warren,
+                "open one id",
+                "open one id",
+                "close one id",
+                "open no id",
+                "open no id",
+                "note other class",
+                "close flaky",
+                "event published",
+                "event history");
 
         var letters = workshop.awaitDeadLetters(2);
         isBroken.set(false);

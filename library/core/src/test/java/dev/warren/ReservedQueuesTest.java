@@ -3,13 +3,18 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.messaging.Participant.Binding;
+import dev.warren.messaging.inbox.Recipient;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class ReservedQueuesTest {
 
@@ -30,6 +35,29 @@ class ReservedQueuesTest {
         assertThat(service.queues())
                 .containsOnlyKeys("shop.events", "shop.queue.later+urgent.events", "shop.queue.notes.events");
         assertThat(service.bindings("shop.queue.notes.events")).isEmpty();
+        assertThat(new Recipient(service, "notes").queue("workshop.note.v1")).isEqualTo("shop.queue.notes.events");
+    }
+
+    @Test
+    void handlers_that_all_get_the_messages_of_several_queues_are_reported() {
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        var log = (Logger) LoggerFactory.getLogger(Routing.class);
+        log.addAppender(lines);
+        try {
+            var service = Warren.service("shop")
+                    .consumes(Note.class, source -> source.queue("pinned"))
+                    .consumes(Note.class, source -> source.queue("unpinned"))
+                    .handler("pin", Note.class, it -> it.transactional((note, transaction) -> {}))
+                    .handler("unpin", Note.class, it -> it.transactional((note, transaction) -> {}));
+
+            assertThatThrownBy(service::start).hasMessageContaining("has no database");
+        } finally {
+            log.detachAppender(lines);
+        }
+
+        assertThat(lines.list)
+                .anySatisfy(it -> assertThat(it.getFormattedMessage()).contains("[pin, unpin]", "Note", "queues ="));
     }
 
     @Test

@@ -38,11 +38,14 @@ class UnconsumedQueuesIT {
             channel.queueDeclare("workshop.handler.unrecorded.events", true, false, false, null);
             Warren first = workshop.start(worker().handler("audit", Job.class, it -> it.transactional((job, tx) -> {}))
                     .handler("notes", Note.class, it -> it.queues("legacy").transactional((note, tx) -> {})));
-            await().until(() -> workshop.texts("select queue from warren_queues").contains("legacy"));
+            await().until(() ->
+                    workshop.texts("select queue from warren_queues").contains("legacy"));
             first.close();
 
             Warren web = workshop.start(service()
-                    .set("messaging.management-uri", List.of(workshop.vhost.admin().uri())));
+                    .set(
+                            "messaging.management-uri",
+                            List.of(workshop.vhost.admin().uri())));
             workshop.publish(new Step("a", 1), new Step("a", 2), new Job("unaudited"));
             channel.basicPublish("", "legacy", null, new byte[0]);
             channel.basicPublish("", "workshop.handler.unrecorded.events", null, new byte[0]);
@@ -63,8 +66,8 @@ class UnconsumedQueuesIT {
             channel.queueDelete("workshop.handler.audit.events");
             channel.queueDelete("workshop.handler.unrecorded.events");
             await().until(() -> !web.health().containsKey("unconsumed"));
-            await().until(() -> !workshop.texts("select queue from warren_queues")
-                    .contains("workshop.handler.audit.events"));
+            await().until(() ->
+                    !workshop.texts("select queue from warren_queues").contains("workshop.handler.audit.events"));
         }
     }
 }

@@ -38,11 +38,13 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
     }
 
     /**
+     * @param handler its name
      * @param returnQueue Warren's queue for the handler's retries and redrives
      * @param temporary null if the queue outlives its consumers
      */
     @ApiStatus.Internal
-    public record Reserved(String returnQueue, @Nullable Temporary temporary) {}
+    public record Reserved(
+            String handler, String returnQueue, @Nullable Temporary temporary) {}
 
     /** A queue that the broker deletes with its consumer, so the consumer's connection must declare and bind it. */
     @ApiStatus.Internal
@@ -101,7 +103,8 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
     public boolean isTemporary(String queue) {
         return reserved.entrySet().stream()
                 .anyMatch(it -> it.getValue().temporary() != null
-                        && (it.getKey().equals(queue) || it.getValue().returnQueue().equals(queue)));
+                        && (it.getKey().equals(queue)
+                                || it.getValue().returnQueue().equals(queue)));
     }
 
     /** Returns the queues of all sources. */

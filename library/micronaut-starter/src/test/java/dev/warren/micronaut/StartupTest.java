@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -138,6 +139,25 @@ class StartupTest {
         @jakarta.transaction.Transactional(jakarta.transaction.Transactional.TxType.NEVER)
         @WarrenListener
         void on(Left left) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "queues")
+    static class Competing {
+        @WarrenListener(queues = "${listener}")
+        void one(Left left) {}
+
+        @WarrenListener(queues = "queues")
+        void other(Left left) {}
+    }
+
+    @Test
+    void two_listeners_cannot_take_one_class_from_one_queue() {
+        var properties = Map.<String, Object>of("listener", "queues", "warren.enabled", "false");
+
+        try (var application = ApplicationContext.builder(properties).build()) {
+            assertThatThrownBy(application::start).hasMessageContaining("both consume the queue queues");
+        }
     }
 
     @ParameterizedTest

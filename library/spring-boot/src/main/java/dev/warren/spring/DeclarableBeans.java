@@ -57,7 +57,10 @@ final class DeclarableBeans implements SmartLifecycle {
     }
 
     private static void keepDeclared(
-            List<RabbitAdmin> admins, List<String> takenOver, CompletableFuture<Boolean> attempted, CompletableFuture<Boolean> stopping)
+            List<RabbitAdmin> admins,
+            List<String> takenOver,
+            CompletableFuture<Boolean> attempted,
+            CompletableFuture<Boolean> stopping)
             throws InterruptedException {
         var problems = new ProblemLog(log);
         boolean hasFailed = false;

@@ -100,7 +100,8 @@ record ListenerMethod(
     }
 
     List<String> queues() {
-        return checked(() -> new QueueBeans(beans).resolve(List.of(options.queues())).names());
+        return checked(
+                () -> new QueueBeans(beans).resolve(List.of(options.queues())).names());
     }
 
     /** Returns the name in the annotation, or the class name for an event that is declared on the builder. */

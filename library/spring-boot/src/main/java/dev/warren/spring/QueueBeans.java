@@ -56,7 +56,9 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
     }
 
     private static boolean isTemporary(Queue queue) {
-        return queue.isExclusive() || queue.isAutoDelete() || queue.getArguments().containsKey("x-expires");
+        return queue.isExclusive()
+                || queue.isAutoDelete()
+                || queue.getArguments().containsKey("x-expires");
     }
 
     /** An exclusive queue ends with its connection anyway. Auto-delete would also end it during a pause or an outage. */
@@ -81,7 +83,8 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
         var consumed = ListenerMethod.findAll(beans).stream()
                 .flatMap(it -> it.queues().stream())
                 .toList();
-        var taken = exclusive.stream().filter(it -> consumed.contains(it.getName())).toList();
+        var taken =
+                exclusive.stream().filter(it -> consumed.contains(it.getName())).toList();
         for (Queue queue : taken) {
             queue.setShouldDeclare(false);
             bindings(queue).forEach(it -> it.setShouldDeclare(false));

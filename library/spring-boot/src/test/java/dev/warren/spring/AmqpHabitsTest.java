@@ -59,7 +59,8 @@ class AmqpHabitsTest {
             warren.deliverFrom("карты", payment, Map.of());
 
             assertThatThrownBy(() -> warren.deliver(payment)).hasMessageContaining("deliverFrom");
-            assertThatThrownBy(() -> warren.deliverFrom("cheques", payment, Map.of())).hasMessageContaining("cash");
+            assertThatThrownBy(() -> warren.deliverFrom("cheques", payment, Map.of()))
+                    .hasMessageContaining("cash");
             assertThat(context.getBean(Payments.class).calls).containsExactly("card");
         });
     }
@@ -120,7 +121,9 @@ class AmqpHabitsTest {
             assertThat(json).asString(UTF_8).doesNotContain("secret");
             assertThat(((MailSent) codec.read(json, MailSent.class)).recipient).isEqualTo("Ada");
             assertThat(codec.write(new MailSent("web", "Ada"))).asString(UTF_8).contains("\"source\":\"web\"");
-            assertThat(codec.write(new MailerReplaced(new Mailer("new")))).asString(UTF_8).contains("new");
+            assertThat(codec.write(new MailerReplaced(new Mailer("new"))))
+                    .asString(UTF_8)
+                    .contains("new");
         }
     }
 }

@@ -25,8 +25,9 @@ public final class TableOwner {
     private static final String LOCATION = "warren_services.id || " + place("tableoid");
 
     /** A test that empties all tables deletes the id, so only the place is left to compare. */
-    private static final String IS_EMPTIED = "not exists (select from /*warren.*/warren_services) and substr(own, 37) = "
-            + place("/*warren.*/'warren_services'::regclass");
+    private static final String IS_EMPTIED =
+            "not exists (select from /*warren.*/warren_services) and substr(own, 37) = "
+                    + place("/*warren.*/'warren_services'::regclass");
 
     /** An SQL condition that is true if the connection sees the tables of the {@link #location} that is bound to it. */
     public static final String IS_AT_LOCATION =

@@ -50,11 +50,15 @@ public record Listener(
                     "The listeners of %s have the queues %s. Name one in deliverFrom(…), or \"\" for the listeners without queues"
                             .formatted(event.getName(), queues));
         }
-        return listeners.stream().filter(it -> queue == null || it.consumes(queue)).toList();
+        return listeners.stream()
+                .filter(it -> queue == null || it.consumes(queue))
+                .toList();
     }
 
     private boolean consumes(String queue) {
-        return queue.isEmpty() ? options.queues().names().isEmpty() : options.queues().names().contains(queue);
+        return queue.isEmpty()
+                ? options.queues().names().isEmpty()
+                : options.queues().names().contains(queue);
     }
 
     /** Calls the method on this thread, and blocks until its result is complete. */

@@ -1,16 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import dev.warren.messaging.Participant;
 import dev.warren.messaging.Routes;
-import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Listener;
-import dev.warren.messaging.broker.Sight;
-import dev.warren.messaging.events.PlainMessages;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

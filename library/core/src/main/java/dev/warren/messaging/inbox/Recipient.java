@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.Routes;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Guests;
 import java.nio.ByteBuffer;
@@ -83,7 +84,11 @@ public record Recipient(Participant service, @Nullable String name) {
     /** The queue from which it consumes this type; the service's queue if this release has no other for it. */
     public String queue(@Nullable String type) {
         String own = service.handlerQueue(name == null ? String.valueOf(type) : name);
-        return service.queues().containsKey(own) ? own : service.queue();
+        return service.routes().reserved().values().stream()
+                .filter(it -> it.handler().equals(name))
+                .map(Routes.Reserved::returnQueue)
+                .findAny()
+                .orElse(service.queues().containsKey(own) ? own : service.queue());
     }
 
     /** Returns the properties with this recipient in their {@link #HEADER}. */

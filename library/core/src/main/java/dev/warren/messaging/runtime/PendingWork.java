@@ -119,7 +119,9 @@ public record PendingWork(Participant service, Dependencies infrastructure, Open
     private Set<String> queues() {
         var queues = new TreeSet<>(service.queues().keySet());
         // Another connection cannot look at an exclusive queue.
-        service.routes().queues().stream().filter(it -> !service.routes().isTemporary(it)).forEach(queues::add);
+        service.routes().queues().stream()
+                .filter(it -> !service.routes().isTemporary(it))
+                .forEach(queues::add);
         Participant.RETRY_QUEUE_DELAYS.forEach(delay -> queues.add(service.retryQueue(delay)));
         queues.add(service.deadQueue());
         return queues;

@@ -22,7 +22,8 @@ class SourceUrisTest {
                 "cloudEvents:type", "visit.booked.v1",
                 "cloudEvents:source", "/Pet Clinic");
 
-        var event = ReceivedEvents.read(new BasicProperties.Builder().headers(headers).build(), new byte[0]);
+        var event = ReceivedEvents.read(
+                new BasicProperties.Builder().headers(headers).build(), new byte[0]);
 
         assertThat(event.getSource().getPath()).isEqualTo("/Pet Clinic");
     }

@@ -115,10 +115,18 @@ class Library {
         var reminders = new TopicExchange("reminders");
         var mail = new Queue("reminders.mail");
         return new Declarables(
-                new Queue("lent"), new Queue("renewed"), new Queue("returned"), new Queue("lost"), new Queue("notes"),
+                new Queue("lent"),
+                new Queue("renewed"),
+                new Queue("returned"),
+                new Queue("lost"),
+                new Queue("notes"),
                 new Queue("forgotten"),
-                overdue, desk, BindingBuilder.bind(desk).to(overdue).with("#"),
-                reminders, mail, BindingBuilder.bind(mail).to(reminders).with("#"));
+                overdue,
+                desk,
+                BindingBuilder.bind(desk).to(overdue).with("#"),
+                reminders,
+                mail,
+                BindingBuilder.bind(mail).to(reminders).with("#"));
     }
 
     @Bean

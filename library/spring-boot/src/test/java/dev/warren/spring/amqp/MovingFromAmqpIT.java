@@ -33,7 +33,8 @@ class MovingFromAmqpIT {
 
     private final Warren warren = application.getBean(WarrenTemplate.class).warren();
     private final RabbitTemplate rabbit = application.getBean(RabbitTemplate.class);
-    private final List<String> handled = application.getBean(Library.Listeners.class).handled();
+    private final List<String> handled =
+            application.getBean(Library.Listeners.class).handled();
 
     @BeforeAll
     static void start() throws InterruptedException {
@@ -92,7 +93,10 @@ class MovingFromAmqpIT {
         warren.resume("evictions");
         awaitHandled("evict Emma");
 
-        String queue = "queues/%s/%s".formatted(vhost.name(), application.getBean("evictions", Queue.class).getName());
+        String queue = "queues/%s/%s"
+                .formatted(
+                        vhost.name(),
+                        application.getBean("evictions", Queue.class).getName());
         String lost = await().until(() -> owner(queue), it -> !it.isEmpty());
         vhost.admin().delete("connections/" + RabbitAdmin.encoded(lost));
         await().ignoreExceptionsInstanceOf(RabbitAdminException.class)
@@ -124,7 +128,9 @@ class MovingFromAmqpIT {
     void a_request_replaces_convert_send_and_receive() {
         await().until(() -> rabbit.execute(channel -> channel.consumerCount("Town Library.requests")) == 1);
 
-        assertThat(warren.ask(Library.DAYS, new Library.Loan("Emma"), Await.LIMIT.dividedBy(4)).join()).isEqualTo(4);
+        assertThat(warren.ask(Library.DAYS, new Library.Loan("Emma"), Await.LIMIT.dividedBy(4))
+                        .join())
+                .isEqualTo(4);
     }
 
     @Test
@@ -140,6 +146,7 @@ class MovingFromAmqpIT {
     void a_queue_bean_that_no_listener_names_is_reported() {
         send("", "forgotten", "{'book':'Emma'}");
 
-        await().untilAsserted(() -> assertThat(warren.health().get("unconsumed")).asString().contains("forgotten has 1"));
+        await().untilAsserted(() ->
+                assertThat(warren.health().get("unconsumed")).asString().contains("forgotten has 1"));
     }
 }
