@@ -239,7 +239,7 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 configuration.prefetch(),
                 machine.clock());
         catchUp = Optional.of(participant)
-                .filter(Participant::catchesUp)
+                .filter(it -> it.catchesUp() && !onlyPublishes())
                 .map(it -> new CatchUp(
                         it, journal, this.handlers.map(QueueConsumer::journal).orElseGet(deliveries::journal)));
         depths = new QueueDepths(
@@ -249,6 +249,11 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                         .toList(),
                 resources.meters());
         measure(resources.meters());
+    }
+
+    /** Such an instance leaves the queue and the journal to those that have the service's handlers. */
+    private boolean onlyPublishes() {
+        return handlers.isPresent() && participant.consumes().isEmpty();
     }
 
     private Route deciderRoute(Recipient recipient, String queue) {
@@ -532,7 +537,10 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 () -> {
                     // The service's queue comes last, so that its notification finds the others started.
                     handlers.ifPresent(QueueConsumer::start);
-                    listener.start(pause.map(it -> it.and(gate)).orElse(gate));
+                    listener.start(
+                            onlyPublishes()
+                                    ? gate.closed()
+                                    : pause.map(it -> it.and(gate)).orElse(gate));
                 },
                 listener::close);
     }

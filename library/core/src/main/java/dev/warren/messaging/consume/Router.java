@@ -101,7 +101,10 @@ final class Router {
     private void dispatch(String queue, Delivery delivery, Heard event, boolean isReplay) {
         var routes = routes(queue, delivery, event.type(), isReplay);
         if (routes.isEmpty()) {
-            if (!isPostponed(queue, delivery)) {
+            if (isReplay && !routes(event.type()).isEmpty()) {
+                // All handlers of the type have reserved queues.
+                settlement.ignoreReplay(delivery);
+            } else if (!isPostponed(queue, delivery)) {
                 String reason = noHandler(recipient(queue, delivery).label(), event.type());
                 settlement.fail(source(queue, delivery), new Outcome.Failed(reason, null, Retries.NONE, false));
             }
@@ -129,17 +132,30 @@ final class Router {
      * from the journal, from a release in which the type had a default handler, and from bindings made by hand.
      */
     private List<Route> routes(String queue, Delivery delivery, String type, boolean isReplay) {
-        var all = routes(type);
         String name = recipient(queue, delivery).name();
-        if (name != null) {
-            return named(name, type).stream().toList();
+        var owner = ofReservedQueue(delivery, type);
+        if (name != null || owner.isPresent()) {
+            return named(name, type).filter(it -> name != null).or(() -> owner).stream()
+                    .toList();
         }
+        var all = routes(type).stream()
+                .filter(it -> !service.routes().isReturnQueue(it.queue()))
+                .toList();
         // No handler's queue is bound to the publishers of plain messages.
         boolean isOnlyCopy = isReplay || PlainMessages.isIdentified(delivery.properties());
         return unnamed(type)
                 .filter(it -> isAddressed(queue, delivery) || (!hasOwnQueue(it) && !isOnlyCopy))
                 .map(List::of)
                 .orElse(all);
+    }
+
+    /** Also takes the retries and dead letters from a release in which another handler consumed the queue. */
+    private Optional<Route> ofReservedQueue(Delivery delivery, String type) {
+        return Optional.ofNullable(Headers.text(delivery.properties(), "warren-source-queue"))
+                .map(service.routes().reserved()::get)
+                .flatMap(reserved -> routes(type).stream()
+                        .filter(it -> it.queue().equals(reserved.returnQueue()))
+                        .findFirst());
     }
 
     private boolean isAddressed(String queue, Delivery delivery) {

@@ -39,6 +39,18 @@ record MarkerTable(String service) {
             select set_config('lock_timeout', '5s', true),
                    set_config('idle_in_transaction_session_timeout', '30s', true)""";
 
+    /**
+     * New tables and every backup have the row in {@code publishing}. Without it, all tables were emptied on purpose, as
+     * between tests, so the earlier events are dismissed.
+     */
+    private static final String CREATE = """
+            with emptied as (
+                insert into /*warren.*/publishing (last_at) select now()
+                where not exists (select from /*warren.*/publishing) on conflict do nothing returning last_at)
+            insert into /*warren.*/warren_markers (service, complete_until, checked_at, ignored_until)
+            values (?, now() - ? * interval '1 second', now() - interval '1 millisecond', (table emptied))
+            on conflict do nothing""";
+
     private static final String ADVANCE = UPDATE + """
             written = (?::uuid || written)[1:32], confirmed = ?::uuid, server = %s,
             gap_id = case when ignored_until > checked_at then null else gap_id end,
@@ -61,10 +73,7 @@ record MarkerTable(String service) {
         Sql.select(transaction, TIMEOUTS, row -> true);
         var rows = Sql.select(transaction, SELECT + " for update", MarkerRow::of, service);
         if (rows.isEmpty()) {
-            String insert = """
-                    insert into /*warren.*/warren_markers (service, complete_until)
-                    values (?, now() - ? * interval '1 second') on conflict do nothing""";
-            Sql.update(transaction, insert, service, MARGIN.toSeconds());
+            Sql.update(transaction, CREATE, service, MARGIN.toSeconds());
             rows = Sql.select(transaction, SELECT + " for update", MarkerRow::of, service);
         }
         return rows.getFirst();
