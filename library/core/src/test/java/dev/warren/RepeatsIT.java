@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +86,22 @@ class RepeatsIT {
                     .hasSize(1)
                     .isEqualTo(first);
         }
+    }
+
+    @Test
+    void an_event_for_an_existing_exchange_has_one_occurrence_until_a_release_removes_it() throws Exception {
+        Supplier<WarrenBuilder> toExchange = () ->
+                garden().publishes(Mowed.class, to -> to.exchange("amq.direct").routingKey("lawn"));
+        String sql = "select id || ' ' || said_at as row from outbox";
+        var weekly = toExchange.get().recurring(now -> now.plus(7, DAYS), Mowed::new);
+        weekly.start().close();
+        List<String> first = Sql.select(database, sql, row -> row.text("row"));
+
+        weekly.start().close();
+        assertThat(Sql.select(database, sql, row -> row.text("row"))).hasSize(1).isEqualTo(first);
+
+        toExchange.get().start().close();
+        assertThat(Sql.select(database, sql, row -> row.text("row"))).isEmpty();
     }
 
     /** Stores an event as the version of Warren without names did; as a delayed retry if it is due after its time. */

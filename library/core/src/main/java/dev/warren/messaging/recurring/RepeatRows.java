@@ -27,7 +27,7 @@ final class RepeatRows {
      * locked rows, so none is published while it is being replaced.
      */
     private static final String SELECT = """
-            select id, routing_key, properties, said_at from /*warren.*/outbox
+            select id, properties, said_at from /*warren.*/outbox
             where said_at > ? and get_byte(uuid_send(id), 6) >> 4 = 3
             order by said_at, id for update""";
 
@@ -67,19 +67,25 @@ final class RepeatRows {
         return Optional.of(new Pending(
                 row.id("id"),
                 Headers.text(properties, NAME),
-                row.text("routing_key"),
+                String.valueOf(properties.getType()),
                 due,
                 start == null ? Instant.MIN : Instant.parse(start)));
     }
 
     /**
      * A delayed retry can have the id and the headers of an occurrence, but it is due later than the time of its event,
-     * from which the sequence is computed.
+     * from which the sequence is computed. A message for an existing exchange has no sequence, only a timestamp.
      */
     private static boolean isOccurrence(BasicProperties properties, String service, Instant due) {
-        String sequence = Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, due));
-        return service.equals(properties.getAppId())
-                && sequence.equals(Headers.text(properties, "cloudEvents:sequence"));
+        if (!service.equals(properties.getAppId())) {
+            return false;
+        }
+        String sequence = Headers.text(properties, "cloudEvents:sequence");
+        if (sequence != null) {
+            return sequence.equals(Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, due)));
+        }
+        return properties.getTimestamp() != null
+                && properties.getTimestamp().toInstant().getEpochSecond() == due.getEpochSecond();
     }
 
     static void delete(Connection transaction, UUID id) throws SQLException {
