@@ -7,8 +7,7 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
-import io.github.resilience4j.ratelimiter.RateLimiter;
-import io.github.resilience4j.ratelimiter.RateLimiterConfig;
+import dev.warren.messaging.limit.RateLimit;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -113,13 +112,7 @@ final class Redrives implements AutoCloseable {
         private final List<UUID> ids;
         private final String byWhom;
         private final boolean force;
-        private final RateLimiter limiter = RateLimiter.of(
-                "redrive",
-                RateLimiterConfig.custom()
-                        .limitForPeriod(rate)
-                        .limitRefreshPeriod(Duration.ofSeconds(1))
-                        .timeoutDuration(ANSWER)
-                        .build());
+        private final RateLimit limit = new RateLimit(rate, Duration.ofSeconds(1));
         private long sent;
         private long handled;
         private long stillParked;
@@ -206,11 +199,11 @@ final class Redrives implements AutoCloseable {
         }
 
         /** Returns those that may be on their way, by whoever sent them. */
-        private List<UUID> send(List<UUID> stage) throws SQLException, StoppedException {
+        private List<UUID> send(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
             var underWay = new ArrayList<>(stage);
             for (UUID letter : stage) {
                 requireRunning();
-                limiter.acquirePermission();
+                limit.acquire();
                 try {
                     letters.redrive(letter, force, byWhom);
                     sent++;

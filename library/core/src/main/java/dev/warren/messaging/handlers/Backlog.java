@@ -119,6 +119,23 @@ final class Backlog {
         taken.remove(task);
     }
 
+    /** Returns a task that was taken but not started, and takes the ready one that is last in the order. */
+    synchronized Task exchange(Task task, Comparator<Task> order) {
+        Task last = ready.stream().filter(it -> !it.isStale()).max(order).orElse(task);
+        if (order.compare(last, task) <= 0) {
+            return task;
+        }
+        putBack(task);
+        taken.put(last, Thread.currentThread());
+        ready.removeIf(it -> it.number() == last.number());
+        return last;
+    }
+
+    /** Returns the number of tasks that no thread has taken. */
+    synchronized int waiting() {
+        return ready.size() + behind.values().stream().mapToInt(Queue::size).sum();
+    }
+
     private void makeReady(Task task) {
         ready.add(task);
         notify();

@@ -7,12 +7,17 @@ import dev.warren.messaging.limit.Guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the tasks of a handler that has a rate limit or a circuit breaker. Thread-safe. */
-record GuardedExecution(Guard guard, Executions executions, Monitor monitor) {
+final class GuardedExecution {
 
     /** A thread then checks for a pause, a shutdown and a dry run. */
     static final Duration LONGEST_WAIT = Duration.ofMillis(100);
+
+    private static final Logger log = LoggerFactory.getLogger(GuardedExecution.class);
 
     /** Both times keep a message well within the broker's consumer timeout. */
     private static final Duration LONGEST_UNDECIDED = Duration.ofMinutes(10);
@@ -21,25 +26,51 @@ record GuardedExecution(Guard guard, Executions executions, Monitor monitor) {
 
     private static final Outcome POSTPONED = new Outcome.Postponed("its handler's circuit breaker is open");
 
-    /** Returns false if the task has to wait. */
-    boolean run(Task task, ConnectionBudget.Share connections) throws AbandonedException {
-        try (Guard.Permit permit = guard.tryAcquire()) {
-            if (permit != null) {
-                executions.alone(reportingTo(permit, task), connections);
-                return true;
-            }
-        }
-        if (guard.isOpen()) {
-            if (System.nanoTime() - task.arrivedAt() > LONGEST_IN_MEMORY.toNanos()) {
-                task.incoming().settle(POSTPONED);
-                return true;
-            }
-            LockSupport.parkNanos(LONGEST_WAIT.toNanos());
-        }
-        return false;
+    private final Guard guard;
+    private final Executions executions;
+    private final Monitor monitor;
+    private final ProbeOrder probes;
+    private final long leastPrefetch;
+
+    /** @param prefetch the service's setting */
+    GuardedExecution(Guard guard, Executions executions, Monitor monitor, int prefetch) {
+        this.guard = guard;
+        this.executions = executions;
+        this.monitor = monitor;
+        probes = new ProbeOrder(task -> guard.hasFailed(task.inboxId()));
+        leastPrefetch = Math.min(guard.limits().mostWaiting(), Math.min(prefetch, HandlerQueues.PREFETCH_PER_THREAD));
     }
 
-    private Task reportingTo(Guard.Permit permit, Task task) {
+    /**
+     * Runs a task that this thread has taken, or a better probe in its place, or returns it to the backlog.
+     *
+     * @param starting is called with the task that runs
+     */
+    void run(Task next, Backlog backlog, ConnectionBudget.Share connections, Consumer<Task> starting) {
+        try (Guard.Permit permit = guard.tryReserve()) {
+            if (permit != null) {
+                Task task = permit.isProbe() ? backlog.exchange(next, probes) : next;
+                starting.accept(task);
+                run(task, permit, connections);
+                backlog.finish(task);
+                if (permit.isFailedProbe()) {
+                    makeRoomForOtherProbes(backlog);
+                }
+                return;
+            }
+        }
+        if (guard.isOpen() && System.nanoTime() - next.arrivedAt() > LONGEST_IN_MEMORY.toNanos()) {
+            postpone(next, backlog);
+            return;
+        }
+        // Before the wait, so that another thread can choose it as a probe.
+        backlog.putBack(next);
+        if (guard.isOpen()) {
+            LockSupport.parkNanos(LONGEST_WAIT.toNanos());
+        }
+    }
+
+    private void run(Task task, Guard.Permit permit, ConnectionBudget.Share connections) {
         IncomingEvent it = task.incoming();
         var reporting = new IncomingEvent(
                 it.route(),
@@ -48,12 +79,40 @@ record GuardedExecution(Guard guard, Executions executions, Monitor monitor) {
                 it.inboxId(),
                 it.span(),
                 (event, outcome) -> settle(permit, task, outcome));
-        return new Task(task.number(), task.key(), reporting, task.handler(), task.arrivedAt());
+        try {
+            executions.alone(
+                    new Task(task.number(), task.key(), reporting, task.handler(), task.arrivedAt(), permit::start),
+                    connections);
+        } catch (AbandonedException e) {
+            log.debug(
+                    "Stopped processing message {}; the broker will redeliver it",
+                    task.event().id());
+        }
+    }
+
+    /** The broker delivers nothing while the prefetch is used up, and all of these messages may be bad ones. */
+    private void makeRoomForOtherProbes(Backlog backlog) {
+        int waiting = backlog.waiting();
+        if (waiting + 1 < leastPrefetch) {
+            return;
+        }
+        for (int i = 0; i < waiting; i++) {
+            Task task = backlog.poll(any -> true);
+            if (task != null) {
+                postpone(task, backlog);
+            }
+        }
+    }
+
+    private static void postpone(Task task, Backlog backlog) {
+        task.incoming().settle(POSTPONED);
+        backlog.finish(task);
     }
 
     private void settle(Guard.Permit permit, Task task, Outcome outcome) {
         IncomingEvent event = task.incoming();
         if (outcome instanceof Outcome.Failed failed && failed.cause() != null) {
+            probes.failed(task);
             var isAttempt = failed.isCausedByMessage()
                     ? CompletableFuture.completedFuture(true)
                     : permit.failed(event.inboxId(), failed.cause(), LONGEST_UNDECIDED);

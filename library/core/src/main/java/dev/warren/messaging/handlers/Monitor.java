@@ -53,6 +53,7 @@ final class Monitor {
 
     /** Watches and times a call of the handler on this thread. */
     Watch watch(Task task) {
+        task.beforeCall().run();
         return new Watch(task, true);
     }
 

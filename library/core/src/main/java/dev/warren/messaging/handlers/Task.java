@@ -14,8 +14,19 @@ import java.util.UUID;
  * @param number in the order of arrival
  * @param key tasks with equal keys never run at the same time
  * @param arrivedAt a time of {@link System#nanoTime}
+ * @param beforeCall runs just before each call of the handler
  */
-record Task(long number, Object key, IncomingEvent incoming, HandlerDefinition handler, long arrivedAt) {
+record Task(
+        long number,
+        Object key,
+        IncomingEvent incoming,
+        HandlerDefinition handler,
+        long arrivedAt,
+        Runnable beforeCall) {
+
+    Task(long number, Object key, IncomingEvent incoming, HandlerDefinition handler, long arrivedAt) {
+        this(number, key, incoming, handler, arrivedAt, () -> {});
+    }
 
     Delivery delivery() {
         return incoming.delivery();

@@ -102,6 +102,18 @@ final class Workers implements Executor {
 
     private void work(List<Task> tasks) {
         try {
+            Task first = tasks.getFirst();
+            GuardedExecution guarded = shared.guarded().get(first.handler().name());
+            // Such a handler has no batches, so this is the only task.
+            if (guarded != null && !first.isStale()) {
+                if (isPaused(first)) {
+                    first.incoming().settle(new Outcome.Paused());
+                    backlog.finish(first);
+                } else {
+                    guarded.run(first, backlog, connections, Workers::addToLogContext);
+                }
+                return;
+            }
             var notStarted = handle(tasks).stream().map(Task::number).collect(Collectors.toSet());
             for (Task task : tasks) {
                 if (notStarted.contains(task.number())) {
@@ -134,12 +146,6 @@ final class Workers implements Executor {
         }
         for (Task task : tasks) {
             try {
-                GuardedExecution guarded = shared.guarded().get(task.handler().name());
-                if (guarded != null && !task.isStale() && !isPaused(task)) {
-                    addToLogContext(task);
-                    // Such a handler has no batches, so this is the only task.
-                    return guarded.run(task, connections) ? List.of() : tasks;
-                }
                 if (!task.isStale()) {
                     handle(task);
                 }

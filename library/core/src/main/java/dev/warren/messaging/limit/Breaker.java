@@ -35,6 +35,9 @@ final class Breaker {
     private static final Logger log = LoggerFactory.getLogger(Guard.class);
     private static final int MOST_REMEMBERED = 10_000;
 
+    /** If it opens again within this time, bad messages are as likely a cause as another outage. */
+    private static final Duration RELAPSE = Duration.ofMinutes(1);
+
     /** @param nextCall the number of the first call that began after the failure */
     private record Undecided(long nextCall, Instant latest, CompletableFuture<Boolean> counts) {}
 
@@ -50,6 +53,7 @@ final class Breaker {
     private long calls;
     private int running;
     private Instant lastCallAt = Instant.EPOCH;
+    private Instant closedAt = Instant.EPOCH;
     private boolean isCheckScheduled;
     private volatile @Nullable String outage;
 
@@ -70,6 +74,10 @@ final class Breaker {
     @Nullable
     String outage() {
         return outage;
+    }
+
+    synchronized boolean hasFailed(Object message) {
+        return failedBefore.contains(message);
     }
 
     synchronized boolean permitsCall() {
@@ -127,10 +135,17 @@ final class Breaker {
             this.isProbe = isProbe;
         }
 
+        boolean isProbe() {
+            return isProbe;
+        }
+
         void succeeded(Object message) {
             synchronized (Breaker.this) {
                 end();
                 failedBefore.remove(message);
+                if (isProbe) {
+                    closedAt = lastCallAt;
+                }
                 // A call from before the breaker opened is no evidence that the outage has ended.
                 if (isProbe || outage == null) {
                     breaker.onSuccess(0, TimeUnit.NANOSECONDS);
@@ -183,6 +198,10 @@ final class Breaker {
                     .formatted(
                             lastCallAt.truncatedTo(ChronoUnit.SECONDS),
                             cause.getClass().getSimpleName());
+            // Otherwise every ten bad messages would stop the good ones for a whole interval.
+            if (lastCallAt.isBefore(closedAt.plus(RELAPSE))) {
+                permits.probeNow();
+            }
         }
         problems.occurred(
                 "open",

@@ -1,8 +1,6 @@
 package dev.warren.messaging.limit;
 
 import dev.warren.messaging.Settings;
-import io.github.resilience4j.ratelimiter.RateLimiter;
-import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -24,7 +22,8 @@ public final class Guard {
 
     private final String name;
     private final Limits limits;
-    private final @Nullable RateLimiter rate;
+    private final Duration longestWait;
+    private final @Nullable RateLimit rate;
     private final @Nullable Breaker breaker;
     private volatile long limitedAt = System.nanoTime() - RECENTLY_NANOS;
 
@@ -36,15 +35,12 @@ public final class Guard {
         this.name = name;
         this.limits = limits;
         breaker = limits.hasCircuitBreaker() ? new Breaker(name, clock) : null;
-        rate = limits.calls() == 0
-                ? null
-                : RateLimiter.of(
-                        name,
-                        RateLimiterConfig.custom()
-                                .limitForPeriod(limits.calls())
-                                .limitRefreshPeriod(limits.period())
-                                .timeoutDuration(longestWait)
-                                .build());
+        this.longestWait = longestWait;
+        rate = limits.calls() == 0 ? null : new RateLimit(limits.calls(), limits.period());
+    }
+
+    public Limits limits() {
+        return limits;
     }
 
     public boolean hasCircuitBreaker() {
@@ -62,23 +58,37 @@ public final class Guard {
 
     /** Returns how many calls would be permitted now. */
     public int room() {
-        int byRate =
-                rate == null ? Integer.MAX_VALUE : Math.max(0, rate.getMetrics().getAvailablePermissions());
+        int byRate = rate == null ? Integer.MAX_VALUE : rate.room();
         return breaker != null && isOpen() ? Math.min(byRate, breaker.permitsCall() ? 1 : 0) : byRate;
     }
 
-    /** Returns the permission for one call, which the caller closes, or null if the call must wait. */
+    /** Returns whether the last call for this work has failed. */
+    public boolean hasFailed(Object message) {
+        return breaker != null && breaker.hasFailed(message);
+    }
+
+    /** Returns the permission for a call that starts now, which the caller closes, or null if the call must wait. */
     public @Nullable Permit tryAcquire() {
+        Permit permit = tryReserve();
+        if (permit != null) {
+            permit.start();
+        }
+        return permit;
+    }
+
+    /** Like {@link #tryAcquire}, for a call that begins later, with {@link Permit#start}, or not at all. */
+    public @Nullable Permit tryReserve() {
         Breaker.Call call = breaker == null ? null : breaker.begin();
         if (breaker != null && call == null) {
             return null;
         }
-        var permit = new Permit(call);
-        if (rate == null || rate.acquirePermission()) {
-            return permit;
+        if (rate == null || rate.tryReserve(longestWait)) {
+            return new Permit(call, rate);
         }
         limitedAt = System.nanoTime();
-        permit.close();
+        if (call != null) {
+            call.isInconclusive();
+        }
         return null;
     }
 
@@ -119,9 +129,31 @@ public final class Guard {
     public static final class Permit implements AutoCloseable {
 
         private Breaker.@Nullable Call call;
+        private @Nullable RateLimit reserved;
+        private final boolean isProbe;
+        private boolean hasFailed;
 
-        private Permit(Breaker.@Nullable Call call) {
+        private Permit(Breaker.@Nullable Call call, @Nullable RateLimit reserved) {
             this.call = call;
+            this.reserved = reserved;
+            isProbe = call != null && call.isProbe();
+        }
+
+        /** Returns whether the call tests an open circuit breaker. */
+        public boolean isProbe() {
+            return isProbe;
+        }
+
+        public boolean isFailedProbe() {
+            return isProbe && hasFailed;
+        }
+
+        /** Counts the call against the rate limit, unless that has been done. */
+        public void start() {
+            if (reserved != null) {
+                reserved.start();
+                reserved = null;
+            }
         }
 
         /** @param message identifies the work in all its attempts */
@@ -135,12 +167,17 @@ public final class Guard {
          * @param longestWait after this time, a failure that is still undecided counts
          */
         public CompletableFuture<Boolean> failed(Object message, Throwable cause, Duration longestWait) {
+            hasFailed = true;
             return take().map(it -> it.failed(message, cause, longestWait))
                     .orElseGet(() -> CompletableFuture.completedFuture(true));
         }
 
         @Override
         public void close() {
+            if (reserved != null) {
+                reserved.cancel();
+                reserved = null;
+            }
             take().ifPresent(Breaker.Call::isInconclusive);
         }
 

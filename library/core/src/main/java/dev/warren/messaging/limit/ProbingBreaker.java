@@ -49,6 +49,11 @@ public final class ProbingBreaker {
         return breaker.tryAcquirePermission();
     }
 
+    /** Ends the current interval of an open breaker. */
+    synchronized void probeNow() {
+        probeAt = Instant.MIN;
+    }
+
     private synchronized void permitProbeIfDue() {
         Instant due = probeAt;
         if (due != null && clock.instant().isAfter(due)) {

@@ -86,6 +86,19 @@ class BreakerTest {
         assertThat(again).allMatch(it -> it.getNow(false));
     }
 
+    @Test
+    void if_it_opens_again_soon_after_a_success_only_the_first_probe_is_due_at_once() {
+        fail(0, Breaker.FAILURES);
+        pass(Breaker.PROBE_INTERVAL);
+        begin().succeeded("good");
+
+        fail(100, Breaker.FAILURES);
+
+        assertThat(breaker.outage()).isNotNull();
+        assertThat(fail(200, 1).getFirst()).isCompletedWithValue(false);
+        assertThat(breaker.begin()).isNull();
+    }
+
     private Breaker.Call begin() {
         return Objects.requireNonNull(breaker.begin());
     }
