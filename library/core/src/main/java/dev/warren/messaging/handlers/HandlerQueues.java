@@ -32,7 +32,7 @@ final class HandlerQueues {
 
     private static final Logger log = LoggerFactory.getLogger(HandlerQueues.class);
     /** Enough to keep a fast handler busy, and little enough that instances share the backlog of a slow one. */
-    private static final int PREFETCH_PER_THREAD = 64;
+    static final int PREFETCH_PER_THREAD = 64;
 
     /** @param prefetch the most for a queue, unless its handler's threads need more */
     record Broker(Link link, Bindings bindings, int prefetch, Listener.Gate gate) {}

@@ -144,7 +144,8 @@ public final class Handlers implements QueueConsumer {
                                 "handler " + name, it.limits(), GuardedExecution.LONGEST_WAIT, Clock.systemUTC())));
         guards.values().forEach(it -> it.measure(meters));
         var guarded = new HashMap<String, GuardedExecution>();
-        guards.forEach((name, guard) -> guarded.put(name, new GuardedExecution(guard, executions, monitor)));
+        guards.forEach((name, guard) ->
+                guarded.put(name, new GuardedExecution(guard, executions, monitor, configuration.prefetch())));
         var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
