@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +18,6 @@ import java.util.TreeSet;
 final class DueSagas {
 
     private static final Duration HOUSEKEEPING = Duration.ofSeconds(5);
-    private static final int PROBE_CANDIDATES = 100;
 
     /** One index range per saga and effect, because the expired deadlines of a removed saga stay in the index. */
     private static final String DUE = """
@@ -33,6 +31,18 @@ final class DueSagas {
                 where effect = name and since <= ? and saga = any(?) and definition <> all(?)
                 order by since limit room) as queued
             limit ?""";
+
+    /**
+     * Calls that always fail tend to be queued together, and would keep a circuit breaker open. Half of the probes are
+     * therefore the newest call, and the others the first one after a random time.
+     */
+    private static final String PROBE = """
+            with queued as not materialized (
+                select saga, key, since from /*warren.*/warren_saga_calls
+                where effect = ? and since <= ? and saga = any(?) and definition <> all(?))
+            select saga, key from queued where since >= (
+                select least(max(since), min(since) + 2 * random() * (max(since) - min(since))) from queued)
+            order by since, random() limit 1""";
 
     /** Skips through the index, so that the length of a backlog does not matter. */
     private static final String QUEUED_EFFECTS = """
@@ -74,7 +84,6 @@ final class DueSagas {
         var probing = effects.stream()
                 .filter(it -> room.getOrDefault(it, 0) > 0 && isOpen(it))
                 .toList();
-        probing.forEach(it -> room.put(it, PROBE_CANDIDATES));
         var due = Sql.select(
                 connection,
                 DUE,
@@ -93,7 +102,7 @@ final class DueSagas {
                 services.calls().of(effect).backlogIsEmpty();
             }
         });
-        return probing.isEmpty() ? due : withOneProbeEach(due, probing);
+        return probing.isEmpty() ? due : withProbes(connection, due, probing, time);
     }
 
     private boolean isOpen(String effect) {
@@ -101,15 +110,28 @@ final class DueSagas {
         return guard != null && guard.isOpen();
     }
 
-    /** The oldest call may be one that always fails, and would keep the circuit breaker open. */
-    private static List<Command> withOneProbeEach(List<Command> due, List<String> effects) {
+    /** Replaces the oldest call of each of these effects with a probe. */
+    private List<Command> withProbes(Connection connection, List<Command> due, List<String> effects, Instant time)
+            throws SQLException {
         var chosen = new ArrayList<>(due);
         for (String effect : effects) {
-            var candidates = new ArrayList<>(due);
-            candidates.removeIf(it -> !(it instanceof Command.SagaCommand command
-                    && command.input().equals(new StepsInput.FreePlace(effect))));
-            Collections.shuffle(candidates);
-            candidates.stream().skip(1).forEach(chosen::remove);
+            var place = new StepsInput.FreePlace(effect);
+            if (chosen.removeIf(it ->
+                    it instanceof Command.SagaCommand command && command.input().equals(place))) {
+                chosen.addAll(Sql.select(
+                        connection,
+                        PROBE,
+                        row -> new Command.SagaCommand(SagaRows.key(row), place),
+                        effect,
+                        time,
+                        sagas,
+                        new Sql.Values(
+                                "text",
+                                engine.services()
+                                        .definitions()
+                                        .runningElsewhere()
+                                        .toArray())));
+            }
         }
         return chosen;
     }
