@@ -30,10 +30,17 @@ final class SagaCatalog {
             BiFunction<JsonCodec, Events, Program<?, ?, ?>> program) {}
 
     final Set<String> removed = new HashSet<>();
+
+    /** The class of each saga's data or state, by the saga's name. */
+    final Map<String, Class<?>> types = new HashMap<>();
+
+    final Map<String, SagaModel<?>> models = new HashMap<>();
     private final Map<String, Entry> sagas = new LinkedHashMap<>();
     private final Map<String, EffectHandler> effects = new HashMap<>();
 
     <T> void add(SagaModel<T> saga) {
+        types.putIfAbsent(saga.name(), saga.type());
+        models.putIfAbsent(saga.name(), saga);
         add(
                 saga.name(),
                 new Entry(
@@ -50,6 +57,7 @@ final class SagaCatalog {
     }
 
     void add(DeciderDefinition.Model<?, ?, ?> saga) {
+        types.putIfAbsent(saga.name(), saga.type());
         add(
                 saga.name(),
                 new Entry(
