@@ -70,6 +70,8 @@ final class Description {
     @Nullable
     Class<?> erasingEvent;
 
+    List<Class<?>> aboutErased = List.of();
+
     ObjectMapper json = Jackson2Codec.defaultMapper();
     EventCodec codec = new JacksonCodec(new Jackson2Codec(json));
 
@@ -152,13 +154,12 @@ final class Description {
         return published.stream().filter(it -> definition(it).ordered()).collect(Collectors.toSet());
     }
 
-    /** Any dead letter may hold personal data, except that of the erasing event, which is still needed. */
     private Privacy privacy() {
-        if (erasingEvent == null) {
-            return Privacy.NONE;
-        }
-        String type = definition(erasingEvent).name();
-        return new Privacy(Optional.of(type), Set.of(type));
+        return erasureRules().map(ErasureRules::privacy).orElse(Privacy.NONE);
+    }
+
+    private Optional<ErasureRules> erasureRules() {
+        return Optional.ofNullable(erasingEvent).map(it -> new ErasureRules(this, definition(it), aboutErased));
     }
 
     /** Returns the class that an event has after all upcasts. */
@@ -306,6 +307,7 @@ final class Description {
                     "%s would never erase a subject. Publish %s, or consume it in a transactional handler or a decider"
                             .formatted(name, erasingEvent.getName()));
         }
+        erasureRules().ifPresent(ErasureRules::check);
     }
 
     void requireNoHandlers() {

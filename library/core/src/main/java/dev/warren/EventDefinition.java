@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.messaging.events.Subjects;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -57,6 +58,11 @@ record EventDefinition(
     /** Returns the first part of the name, after which the exchange is named. */
     String prefix() {
         return name.substring(0, name.indexOf('.'));
+    }
+
+    /** Returns empty if a function computes the subject. */
+    Optional<Subjects.Property> subjectProperty() {
+        return subject instanceof Subjects.Property it ? Optional.of(it) : Optional.empty();
     }
 
     String subjectText(Object event) {

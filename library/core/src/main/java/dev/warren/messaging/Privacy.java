@@ -4,7 +4,10 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defines which events contain personal data, and which event requests its erasure. An event's subject identifies the
@@ -13,16 +16,44 @@ import org.apiguardian.api.API;
  * @param erasedBy the type of the erasure event, in any version; if empty, nothing is erased
  * @param impersonal the types that contain no personal data; all other types, including unknown ones, are assumed to
  *     contain it
+ * @param scope set by Warren; applications use the constructor without it
  * @since 0.1.0
  */
 @API(status = STABLE)
-public record Privacy(Optional<String> erasedBy, Set<String> impersonal) {
+public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope scope) {
+
+    /**
+     * Decides whether something that has a person's id is about that person. Thread-safe.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public interface Scope {
+
+        /** For ids that nothing else has. */
+        Scope EVERYTHING = new Scope() {};
+
+        /** @param properties in AMQP's encoding */
+        default boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
+            return true;
+        }
+
+        /** @param data the instance's JSON */
+        default boolean includesSaga(UUID person, String saga, String key, @Nullable String data) {
+            return true;
+        }
+    }
 
     /** Declares that no event contains personal data. */
     public static final Privacy NONE = new Privacy(Optional.empty(), Set.of());
 
     public Privacy {
         impersonal = Set.copyOf(impersonal);
+    }
+
+    /** Creates the definition for subjects that are UUIDs, which identify a person in every event. */
+    public Privacy(Optional<String> erasedBy, Set<String> impersonal) {
+        this(erasedBy, impersonal, Scope.EVERYTHING);
     }
 
     /** Returns whether events of this type contain no personal data. */

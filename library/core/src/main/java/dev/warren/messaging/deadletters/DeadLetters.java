@@ -14,6 +14,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Audit.Action;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
+import dev.warren.messaging.erasure.ErasedEvents;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
@@ -179,6 +180,8 @@ public final class DeadLetters implements AutoCloseable {
         byte[] properties = WireProperties.write(letter.properties());
         if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
             rows.store(transaction, letter, mayBeRepeat);
+        } else if (ErasedEvents.isOrdered(properties)) {
+            ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
         }
     }
 
@@ -308,7 +311,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Discards a parked message, so that it is never handled, and releases any ordered events that were waiting for it.
-     * The dead letter remains in the table until its retention period ends.
+     * The dead letter remains in the table until its retention period ends, and can be {@linkplain #restore restored}.
      *
      * @param reason why the message is discarded, for the audit log
      * @param actor who performs the action, for the audit log
@@ -322,6 +325,34 @@ public final class DeadLetters implements AutoCloseable {
         });
         relay.accept(successors);
         return discarded;
+    }
+
+    /**
+     * Parks a discarded message again, so that it can be edited or redriven. Ordered events that were released by the
+     * discard do not wait for it again. The audit log records this as {@link Action#EDITED}, with a note.
+     *
+     * @param actor who performs the action, for the audit log
+     * @throws RefusedException if the dead letter does not exist or is not discarded
+     */
+    public DeadLetter restore(UUID id, String actor) throws SQLException {
+        settled(transaction -> {
+            DeadLetter letter = rows.lock(transaction, id).orElseThrow(() -> unknown(id));
+            if (letter.status() != Status.DISCARDED) {
+                throw new RefusedException(
+                        Reason.CHANGED_MEANWHILE,
+                        "Dead letter %s is %s, not DISCARDED. Only a discarded dead letter can be restored"
+                                .formatted(id, letter.status()));
+            }
+            rows.set(transaction, id, Status.PARKED);
+            // An instance of an earlier release could not read an audit log that has a new action.
+            Audit.write(
+                    transaction,
+                    letter,
+                    new Audit.Entry(Action.EDITED, actor, "Restored after it was discarded", now()));
+            return letter;
+        });
+        settle();
+        return find(id);
     }
 
     int discard(List<UUID> ids, String reason, String actor) throws SQLException {

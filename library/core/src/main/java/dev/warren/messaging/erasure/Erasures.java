@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.encoding.Encodings;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -20,11 +23,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose personal data is to be forgotten. Their dead letters go with it, those that are there and those that come later; an audit row
- * stays of each. A message is somebody's if it may hold personal data and their id stands anywhere in it: what cannot be read
- * may have lost its subject.
- *
- * <p>Stateless; the caller owns the transaction.
+ * Erases persons. Their dead letters are deleted and later ones are not stored; an audit row remains for each. A message
+ * that cannot be read may have lost its subject, so the person's id counts anywhere in it, within the
+ * {@link Privacy.Scope}. Stateless; the caller owns the transaction.
  */
 @API(status = INTERNAL)
 public record Erasures(Privacy privacy) {
@@ -36,30 +37,33 @@ public record Erasures(Privacy privacy) {
             insert into /*warren.*/erased_subjects (subject, erased_at) select *, ? from unnest(?::uuid[]) as ids order by 1
             on conflict do nothing""";
 
-    /** What people have noted about a letter may be personal as well. */
+    private static final int ROWS_AT_ONCE = 16;
+
+    /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
+    private static final String LETTERS = """
+            select id, subject, type, handler, message_id, properties,
+                case when get_byte(uuid_send(subject), 6) >> 4 = 3 then body else '' end as body
+            from /*warren.*/dead_letters, unnest(?::uuid[]) as erased (subject)
+            where coalesce(type, '') <> all(?::text[])
+            and (position(convert_to(subject::text, 'UTF8') in body) > 0
+                 or position(convert_to(subject::text, 'UTF8') in properties) > 0)""";
+
+    /** An operator's notes about a dead letter may be personal as well. */
     private static final String FORGET = """
-            with forgotten as (
-                delete from /*warren.*/dead_letters using unnest(?::uuid[]) as erased (subject)
-                where coalesce(type, '') <> all(?::text[])
-                and (position(convert_to(subject::text, 'UTF8') in body) > 0
-                     or position(convert_to(subject::text, 'UTF8') in properties) > 0)
-                returning id, message_id),
+            with forgotten as (delete from /*warren.*/dead_letters where id = any(?) returning id, message_id),
             silenced as (
                 update /*warren.*/dead_letter_audit set note = null
                 where note is not null and dead_letter_id in (select id from forgotten))
             insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             select id, message_id, 'ERASED', ?, ? from forgotten""";
 
-    /** An active saga must still finish or compensate, so it is only marked, and expires when it ends. */
-    private static final String EXPIRE_SAGAS = """
-            with expired as (
-                update /*warren.*/warren_sagas set erased = true, expires_at = case when step is null then ?::timestamptz end
-                where subject = any(?) or key = any(?::uuid[]::text[]) returning saga, key)
-            update /*warren.*/warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
+    private static final String ERASED = "select subject from /*warren.*/erased_subjects where subject = any(?)";
 
     private static final String NOT_KEPT = """
             insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
-            select ?, ?, 'ERASED', ?, ? where exists (select from /*warren.*/erased_subjects where subject = any(?))""";
+            values (?, ?, 'ERASED', ?, ?)""";
+
+    private record Letter(UUID id, String handler, String messageId, boolean isOrdered) {}
 
     /** From now on nothing that may hold personal data of the subjects is kept. */
     public void erase(Connection transaction, Collection<UUID> subjects, Instant now) throws SQLException {
@@ -69,8 +73,32 @@ public record Erasures(Privacy privacy) {
         var ids = Sql.ids(subjects);
         var impersonal = new Sql.Values("text", privacy.impersonal().toArray());
         Sql.update(transaction, REMEMBER, now, ids);
-        Sql.update(transaction, FORGET, ids, impersonal, privacy.erasedBy().orElseThrow(), now);
-        Sql.update(transaction, EXPIRE_SAGAS, now, ids, ids);
+        List<Letter> letters =
+                Sql.selectBytes(transaction, LETTERS, ROWS_AT_ONCE, this::letter, ids, impersonal).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (!letters.isEmpty()) {
+            Sql.update(
+                    transaction,
+                    FORGET,
+                    Sql.array("uuid", letters, Letter::id),
+                    privacy.erasedBy().orElseThrow(),
+                    now);
+        }
+        for (Letter letter : letters) {
+            if (letter.isOrdered()) {
+                ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
+            }
+        }
+        ErasedSagas.expire(transaction, privacy.scope(), ids, now);
+    }
+
+    private Optional<Letter> letter(Row row) throws SQLException {
+        byte[] properties = row.bytes("properties");
+        return privacy.scope().includesMessage(row.id("subject"), row.text("type"), properties, row.bytes("body"))
+                ? Optional.of(new Letter(
+                        row.id("id"), row.text("handler"), row.text("message_id"), ErasedEvents.isOrdered(properties)))
+                : Optional.empty();
     }
 
     /**
@@ -101,10 +129,13 @@ public record Erasures(Privacy privacy) {
         if (privacy.erasedBy().isEmpty() || type != null && privacy.isImpersonal(type)) {
             return false;
         }
-        var named = ids(properties, body);
+        if (Sql.select(transaction, ERASED, row -> row.id("subject"), Sql.ids(ids(properties, body))).stream()
+                .noneMatch(person -> privacy.scope().includesMessage(person, type, properties, body))) {
+            return false;
+        }
         UUID letter = Generators.timeBasedEpochGenerator().generate();
-        String erasedBy = privacy.erasedBy().orElseThrow();
-        return Sql.update(transaction, NOT_KEPT, letter, messageId, erasedBy, now, Sql.ids(named)) > 0;
+        Sql.update(transaction, NOT_KEPT, letter, messageId, privacy.erasedBy().orElseThrow(), now);
+        return true;
     }
 
     /** A message as it is to be kept: as it came, or as JSON if its encoding hides an id from an erasure, as CBOR's strings in chunks do. */

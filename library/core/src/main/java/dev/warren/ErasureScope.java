@@ -1,0 +1,84 @@
+package dev.warren;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.events.Subjects;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.saga.SagaModel;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a person from other things with the same id, such as customer 42 from order 42.
+ *
+ * @param types the events whose subject is a person, without their versions
+ * @param sagas those whose key is a person
+ * @param namingPerson the sagas that use {@code erasedWith}
+ * @param isComplete whether nothing else is about a person; otherwise an id that is not a number counts everywhere
+ */
+record ErasureScope(
+        Set<String> types,
+        Set<String> sagas,
+        Map<String, SagaModel<?>> namingPerson,
+        boolean isComplete,
+        EventCodec codec)
+        implements Privacy.Scope {
+
+    private static final Logger log = LoggerFactory.getLogger(ErasureScope.class);
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
+    private static final Pattern VERSION = Pattern.compile("\\.v[0-9]+$");
+
+    static String unversioned(String type) {
+        return VERSION.matcher(type).replaceFirst("");
+    }
+
+    @Override
+    public boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
+        if (!Subjects.isDerived(person) || (type != null && types.contains(unversioned(type)))) {
+            return true;
+        }
+        return !isComplete && !isNumber(person, properties, body);
+    }
+
+    /** Only the hash of an erased id is stored, but a message about it has its text. */
+    private static boolean isNumber(UUID person, byte[] properties, byte[] body) {
+        byte[] json = Encodings.asJson(WireProperties.read(properties), body).orElse(body);
+        return NUMBER.matcher(new String(json, ISO_8859_1))
+                .results()
+                .anyMatch(it -> Subjects.id(it.group()).equals(person));
+    }
+
+    @Override
+    public boolean includesSaga(UUID person, String saga, String key, @Nullable String data) {
+        if (!Subjects.id(key).equals(person) || sagas.contains(saga)) {
+            return true;
+        }
+        SagaModel<?> model = namingPerson.get(saga);
+        return model == null ? !isComplete && !NUMBER.matcher(key).matches() : names(model, data, person);
+    }
+
+    /** An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data can tell. */
+    private <T> boolean names(SagaModel<T> saga, @Nullable String data, UUID person) {
+        try {
+            return data != null
+                    && Subjects.id(saga.person().apply(codec.read(data.getBytes(UTF_8), saga.type())))
+                            .equals(person);
+        } catch (IOException | RuntimeException e) {
+            log.warn(
+                    "An instance of saga {} has an erased id as its key, but its person cannot be read ({}). It is kept"
+                            + " until its retention ends; delete it if it belongs to that person",
+                    saga.name(),
+                    e.getClass().getName());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.warren;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.recovery.Gap;
+import dev.warren.saga.SagaDefinition;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Patient 5 and bed 5 have their numbers from different sequences. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class ErasureScopeIT {
+
+    @Event("ward.patient-erased.v1")
+    record PatientErased(int patient) {}
+
+    @Event(value = "ward.measured.v1", ordered = true)
+    record Measured(int patientId, String value) {}
+
+    @Event(value = "ward.bed-broke.v1", plainSubject = true)
+    record BedBroke(int bed, String part) {}
+
+    @Event("ward.noted.v1")
+    record Noted(int number) {}
+
+    record Stay(int number, int patient) {}
+
+    private static final SagaDefinition<Stay> CLEANING = noting("cleaning");
+    private static final SagaDefinition<Stay> BILLING = noting("billing").erasedWith(Stay::patient);
+
+    private static SagaDefinition<Stay> noting(String name) {
+        return SagaDefinition.of(name, Stay.class, Stay::number)
+                .step(
+                        "note",
+                        s -> s.publish(Noted.class, it -> new Noted(it.number()))
+                                .noCompensation());
+    }
+
+    @Test
+    void an_erasure_spares_what_shares_the_number_and_releases_the_ordered_events_of_the_person() throws Exception {
+        try (var ward = new Workshop()) {
+            Warren warren = ward.start(ward.service()
+                    .publishes(PatientErased.class, Measured.class, BedBroke.class)
+                    .erasesSubjectOn(PatientErased.class)
+                    .saga(CLEANING)
+                    .saga(BILLING)
+                    .on(Measured.class, (it, transaction) -> chart(transaction, "own", it))
+                    .handler("chart", Measured.class, h -> h.transactional((it, t) -> chart(t, "named", it)))
+                    .on(BedBroke.class, (it, transaction) -> {
+                        throw new NonRetryableException("no spare part");
+                    }));
+            for (Stay stay : List.of(new Stay(5, 8), new Stay(6, 5))) {
+                warren.transact(it -> warren.startSaga(it, CLEANING, stay) && warren.startSaga(it, BILLING, stay));
+            }
+            ward.publish(new Measured(5, "bad"), new Measured(5, "first"), new BedBroke(5, "wheel"));
+            ward.awaitDeadLetters(3);
+            await().until(() -> ward.texts("select message_id from held_events").size() == 2);
+
+            ward.publish(new PatientErased(5));
+            assertThat(ward.texts("select type from dead_letters")).containsExactly("ward.bed-broke.v1");
+            ward.publish(new Measured(5, "bad again"), new Measured(5, "second"), new BedBroke(5, "rail"));
+
+            await().untilAsserted(() -> assertThat(ward.done())
+                    .containsExactlyInAnyOrder("own first", "named first", "own second", "named second"));
+            assertThat(ward.awaitDeadLetters(2)).allMatch(it -> "ward.bed-broke.v1".equals(it.type()));
+            assertThat(ward.texts("select saga || ' ' || key from warren_sagas where not erased"))
+                    .containsExactlyInAnyOrder("cleaning 5", "cleaning 6", "billing 5");
+        }
+    }
+
+    private static void chart(Warren.Transaction transaction, String handler, Measured event) throws SQLException {
+        if (event.value().startsWith("bad")) {
+            throw new NonRetryableException("unreadable");
+        }
+        Workshop.store(transaction, handler + " " + event.value());
+    }
+
+    @Test
+    void a_recovery_delivers_what_shares_the_number_of_an_erased_person() throws Exception {
+        try (var ward = new Warehouse()) {
+            Supplier<WarrenBuilder> service = () -> ward.service()
+                    .publishes(PatientErased.class, Measured.class, BedBroke.class)
+                    .erasesSubjectOn(PatientErased.class)
+                    .on(PatientErased.class, (it, transaction) -> {})
+                    .on(Measured.class, (it, transaction) -> Workshop.store(transaction, it.value()))
+                    .on(BedBroke.class, (it, transaction) -> Workshop.store(transaction, it.part()));
+            Warren before = ward.start(service.get());
+            ward.awaitExchanges(1);
+            var backup = TableBackup.of(ward.database);
+            before.transact(it -> {
+                for (Object event : List.of(new Measured(5, "fever"), new BedBroke(5, "wheel"), new PatientErased(5))) {
+                    before.publish(it, event);
+                }
+                return true;
+            });
+            before.awaitIdle(Await.LIMIT);
+            before.close();
+            backup.restore(ward.database);
+
+            Warren restored = ward.start(service.get());
+            restored.recovery()
+                    .recover(Warehouse.awaitGap(restored, Gap.Cause.RESTORED).id(), "alice");
+            ward.awaitNoGap(restored);
+
+            assertThat(ward.done()).containsExactly("wheel");
+        }
+    }
+}
