@@ -12,11 +12,23 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the property that holds an event's subject. The lookup costs more than publishing, so it is done once. */
 @API(status = INTERNAL)
 public final class Subjects {
+
+    /** Reads a subject from a record component, getter or field. */
+    @ApiStatus.Internal
+    public record Property(String name, Class<?> type, Function<Object, @Nullable Object> reader)
+            implements Function<Object, @Nullable Object> {
+
+        @Override
+        public @Nullable Object apply(Object event) {
+            return reader.apply(event);
+        }
+    }
 
     private Subjects() {}
 
@@ -48,14 +60,15 @@ public final class Subjects {
                                         property)));
         // A failure matters only to a service that publishes the event, and is reported then.
         member.trySetAccessible();
-        return event -> {
+        Class<?> valueType = member instanceof Method accessor ? accessor.getReturnType() : ((Field) member).getType();
+        return new Property(property, valueType, event -> {
             try {
                 return member instanceof Method method ? method.invoke(event) : ((Field) member).get(event);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalArgumentException(
                         "Cannot read the subject %s of the event %s".formatted(property, type.getName()), e);
             }
-        };
+        });
     }
 
     /** Returns a subject as a UUID, which is always the same for the same text. */
@@ -64,6 +77,11 @@ public final class Subjects {
             return id;
         }
         return UUID.nameUUIDFromBytes(String.valueOf(subject).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether {@link #id} may have derived the UUID from a text, which is not unique to one entity. */
+    public static boolean isDerived(UUID subject) {
+        return subject.version() == 3;
     }
 
     /** Returns the instance fields, those of the class itself before inherited ones. */
