@@ -354,9 +354,24 @@ public final class WarrenBuilder {
      * Makes an event erase its subject's personal data from Warren's tables, in the transaction that handles the event
      * or that passes it to {@code publish}. Dead letters whose subject it is, or that contain its UUID, are deleted,
      * and later ones are not stored. The journal cannot be erased; see {@link Event#journal()}.
+     *
+     * <p>Customer 42 is not order 42. A number therefore erases only the events whose subject property has the same
+     * name, and the sagas that use {@code erasedWith}. See {@link #erasesSubjectOn(Class, Class...)}.
      */
     public WarrenBuilder erasesSubjectOn(Class<?> event) {
+        return erasesSubjectOn(event, new Class<?>[0]);
+    }
+
+    /**
+     * Like {@link #erasesSubjectOn(Class)}, for an id that other things can have too. An id that is not a UUID then
+     * erases only what is listed here, and the sagas that use {@code erasedWith}.
+     *
+     * @param aboutPerson the events whose subject is the person, and the data classes of the sagas whose key is; pass
+     *     the erasing event itself if there are none
+     */
+    public WarrenBuilder erasesSubjectOn(Class<?> event, Class<?>... aboutPerson) {
         service.erasingEvent = event;
+        service.aboutErased = List.of(aboutPerson);
         return this;
     }
 
