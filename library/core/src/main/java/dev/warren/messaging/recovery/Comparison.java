@@ -6,6 +6,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.journal.JournalScan;
+import dev.warren.messaging.outbox.WireProperties;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -189,6 +190,12 @@ final class Comparison {
                 tally.skipped(Tally.Skipped.REPLAYED);
             } else if (person(it)
                     .filter(person -> erased.contains(person) || erasedInJournal.contains(person))
+                    .filter(person -> privacy.scope()
+                            .includesMessage(
+                                    person,
+                                    it.subscriber().type(),
+                                    WireProperties.write(it.entry().properties()),
+                                    it.entry().body()))
                     .isPresent()) {
                 tally.skipped(Tally.Skipped.ERASED);
                 batch.erased().add(it);
