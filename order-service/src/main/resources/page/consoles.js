@@ -78,7 +78,7 @@ export function allConsoles(api, serviceNames, timeoutMillis) {
       },
       list: ({group, status, cursor}) => (group ? inGroup(group, cursor) : withStatus(status, cursor)),
       ...Object.fromEntries(["find", "redriveGroup", "progress"].map((it) => [it, forwardOwned(it)])),
-      ...Object.fromEntries(["forecast", "redrive", "edit", "discard", "forecastGroup", "selection", "discardGroup"].map((it) => [it, forward(it)])),
+      ...Object.fromEntries(["forecast", "redrive", "edit", "discard", "restore", "forecastGroup", "selection", "discardGroup"].map((it) => [it, forward(it)])),
     },
   };
 }

@@ -49,7 +49,11 @@ async function withMetrics(service) {
 }
 
 const queues = ({name, metrics}) => [
-  {name: `${name}.events`, messages: total(metrics, "warren_queue_messages", `queue="${name}.events"`)},
+  {
+    name: `${name}.events`,
+    messages: total(metrics, "warren_queue_messages", `queue="${name}.events"`),
+    held: total(metrics, "warren_queue_held", `queue="${name}.events"`),
+  },
   {name: `${name}.events.retry.*`, messages: total(metrics, "warren_queue_messages", `queue="${name}.events.retry.`)},
 ];
 

@@ -42,7 +42,11 @@ public final class Operations {
         service = description.name;
         sagas = description.sagas.programs(description.codec, description.events());
         statistics = new Statistics(participant, handlers, infrastructure.meters());
-        scheduledEvents = new ScheduledEvents(participant, infrastructure.database(), infrastructure.clock());
+        scheduledEvents = new ScheduledEvents(
+                participant,
+                infrastructure.database(),
+                infrastructure.clock(),
+                engine.configuration().outbox().claimAge());
         log = new OperatorLog(infrastructure.database(), infrastructure.clock());
         deadLetterGroups = new DeadLetterGroups(engine.service().deadLetters(), infrastructure.database());
         causeIndex = new BackgroundIndex(

@@ -35,6 +35,9 @@ public final class ScheduledEvents {
 
     private static final String CANCEL = "delete from /*warren.*/outbox where id = ? and " + KIND + " = 'DELAYED'";
 
+    private static final String RETRY_NOW =
+            "update /*warren.*/outbox set id = ?, said_at = ?, claimed_at = ? where id = ? and " + KIND + " = 'RETRY'";
+
     /** A message that the broker has refused is claimed ahead by less than this. */
     private static final Duration LONGEST_POSTPONED = Duration.ofMinutes(2);
 
@@ -62,8 +65,10 @@ public final class ScheduledEvents {
     private final Participant service;
     private final DataSource database;
     private final Clock clock;
+    private final Duration claimAge;
 
-    ScheduledEvents(Participant service, DataSource database, Clock clock) {
+    ScheduledEvents(Participant service, DataSource database, Clock clock, Duration claimAge) {
+        this.claimAge = claimAge;
         this.service = service;
         this.database = database;
         this.clock = clock;
@@ -88,6 +93,24 @@ public final class ScheduledEvents {
     /** Cancels a delayed event. Returns false for one that is due, for a retry and for a recurring event. */
     public boolean cancel(Connection transaction, UUID id) throws SQLException {
         return Sql.update(transaction, CANCEL, id, clock.instant(), service.ownExchange()) == 1;
+    }
+
+    /**
+     * Makes a waiting retry due, so that the next sweep sends it. Returns false for any other message. The row gets a new
+     * id, which tells the timer of the instance that stored it not to send it again.
+     */
+    public boolean retryNow(Connection transaction, UUID id) throws SQLException {
+        Instant now = clock.instant();
+        return Sql.update(
+                        transaction,
+                        RETRY_NOW,
+                        UUID.randomUUID(),
+                        now,
+                        now.minus(claimAge),
+                        id,
+                        now,
+                        service.ownExchange())
+                == 1;
     }
 
     private static Entry entry(Row row) throws SQLException {

@@ -26,8 +26,16 @@ public final class Statistics {
     /** The counts of messages only grow, so that a reader can compute rates from two readings. */
     public record Totals(long handled, long retried, long parked, long parkedSagas) {}
 
-    /** @param messages ready for delivery, or null if the broker cannot be asked */
-    public record Queue(String name, @Nullable Long messages) {}
+    /**
+     * @param messages ready for delivery, or null if the broker cannot be asked
+     * @param held taken from the queue by this instance, and not finished
+     */
+    public record Queue(String name, @Nullable Long messages, long held) {
+
+        public Queue(String name, @Nullable Long messages) {
+            this(name, messages, 0);
+        }
+    }
 
     /**
      * @param failures calls that counted as a failed attempt
@@ -74,9 +82,13 @@ public final class Statistics {
         return meters.find("warren.queue.messages").gauges().stream()
                 .map(gauge -> {
                     double messages = gauge.value();
+                    String name = Objects.requireNonNull(gauge.getId().getTag("queue"));
+                    Gauge held =
+                            meters.find("warren.queue.held").tag("queue", name).gauge();
                     return new Queue(
-                            Objects.requireNonNull(gauge.getId().getTag("queue")),
-                            Double.isNaN(messages) ? null : Long.valueOf((long) messages));
+                            name,
+                            Double.isNaN(messages) ? null : Long.valueOf((long) messages),
+                            held == null ? 0 : (long) held.value());
                 })
                 .sorted(Comparator.comparing(Queue::name))
                 .toList();

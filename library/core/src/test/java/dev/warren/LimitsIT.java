@@ -17,9 +17,11 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -129,6 +131,75 @@ class LimitsIT {
 
         shop.awaitDeadLetters(13);
         assertThat(accepted).contains("also good");
+    }
+
+    @Test
+    void a_good_message_behind_more_bad_ones_than_the_prefetch_is_among_the_first_probes() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .set("messaging.prefetch", 20)
+                .handler(
+                        "fax",
+                        Job.class,
+                        h -> h.circuitBreaker().concurrency(3).nonTransactional((job, message) -> call(job.name()))));
+        shop.publish(IntStream.range(0, 45).mapToObj(i -> new Job("bad " + i)).toArray());
+        await().until(() -> isOpen(warren, "handler fax"));
+
+        shop.publish(new Job("good"));
+
+        await().until(() -> accepted.contains("good"));
+        assertThat(called.indexOf("good")).isLessThan(25);
+    }
+
+    @Test
+    void a_good_call_behind_many_bad_ones_closes_the_breaker_of_an_effect() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .saga(SALE)
+                .effect(CHARGE.handledBy((sale, key) -> call(sale.name())).circuitBreaker())
+                .effect(REFUND, (sale, key) -> refunded.add(sale.name())));
+        startSales(warren, IntStream.range(0, 110).mapToObj(i -> "bad " + i).toArray(String[]::new));
+        await().until(() -> isOpen(warren, "effect charge"));
+
+        startSales(warren, "good");
+
+        await().until(() -> accepted.contains("good"));
+    }
+
+    @Test
+    void the_count_of_a_queue_includes_the_messages_that_wait_for_a_rate_limit() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .handler(
+                        "sms",
+                        Job.class,
+                        h -> h.rateLimit(1, ofMinutes(1)).nonTransactional((job, message) -> call(job.name()))));
+
+        shop.publish(Workshop.jobs(8));
+
+        await().untilAsserted(() -> assertThat(warren.operations().statistics().queues())
+                .contains(new Statistics.Queue("workshop.handler.sms.events", 0L, 8L - called.size())));
+    }
+
+    @Test
+    void a_retry_that_was_started_early_is_not_sent_again_by_its_timer() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .handler(
+                        "fax",
+                        Job.class,
+                        h -> h.retries(Retries.times(1, ofSeconds(12)).then(1, ofHours(1)))
+                                .nonTransactional((job, message) -> call(job.name()))));
+        ScheduledEvents outbox = warren.operations().scheduledEvents();
+        shop.publish(new Job("bad early"));
+        UUID retry = await().until(
+                        () -> outbox.list(ScheduledEvents.Kind.RETRY, ScheduledEvents.Position.START, 1),
+                        it -> !it.isEmpty())
+                .getFirst()
+                .id();
+
+        shop.publish(new Job("bad later"));
+        warren.transact(it -> outbox.retryNow(it, retry));
+
+        // The second timer fires after the first.
+        await().until(() -> Collections.frequency(called, "bad later") == 2);
+        assertThat(Collections.frequency(called, "bad early")).isEqualTo(2);
     }
 
     @Test

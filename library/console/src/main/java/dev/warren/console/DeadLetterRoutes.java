@@ -41,7 +41,10 @@ final class DeadLetterRoutes {
                     "type",
                     "contentType",
                     "headers"),
-            new Route("POST dead-letters/{id}/discard", DeadLetterRoutes::discard, "reason"));
+            new Route("POST dead-letters/{id}/discard", DeadLetterRoutes::discard, "reason"),
+            new Route(
+                    "POST dead-letters/{id}/restore",
+                    call -> view(call, letters(call).restore(call.id(), call.actor()))));
 
     /** AMQP's limit for a property and for the name of a header. */
     private static final int LONGEST_NAME = 255;

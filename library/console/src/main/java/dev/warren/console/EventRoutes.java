@@ -25,6 +25,7 @@ final class EventRoutes {
             new Route("GET scheduled", EventRoutes::scheduled, "kind", "cursor", "limit"),
             new Route("GET scheduled/{id}", call -> find(call, false)),
             new Route("POST scheduled/{id}/cancel", EventRoutes::cancel),
+            new Route("POST scheduled/{id}/retry", EventRoutes::retryNow),
             new Route("GET held", EventRoutes::held, "cursor", "limit"),
             new Route("GET held/{id}", call -> find(call, true)),
             new Route("POST held/{id}/skip", EventRoutes::skip));
@@ -100,6 +101,15 @@ final class EventRoutes {
         ScheduledEvents events = call.operations().scheduledEvents();
         if (!call.operations().log().record("CANCELLED", "event " + id, call.actor(), it -> events.cancel(it, id))) {
             throw Problem.notFound("There is no delayed event %s. It may have been published".formatted(id));
+        }
+        return Call.DONE;
+    }
+
+    private static Object retryNow(Call call) throws SQLException {
+        UUID id = call.id();
+        ScheduledEvents events = call.operations().scheduledEvents();
+        if (!call.operations().log().record("RETRIED", "message " + id, call.actor(), it -> events.retryNow(it, id))) {
+            throw Problem.notFound("There is no waiting retry %s. It may have started".formatted(id));
         }
         return Call.DONE;
     }

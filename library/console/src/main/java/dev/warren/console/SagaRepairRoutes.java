@@ -1,5 +1,6 @@
 package dev.warren.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Sagas;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.database.Failures;
@@ -38,7 +39,7 @@ final class SagaRepairRoutes {
                     "key",
                     "step",
                     "reason"),
-            new Route("GET sagas/parked/selection", call -> Selection.of(parked(call)), "saga", "step"),
+            new Route("GET sagas/parked/selection", SagaRepairRoutes::selection, "saga", "step"),
             new Route("POST sagas/parked/retry", call -> all(call, Repair.RETRY), "saga", "step", Selection.PARAMETER),
             new Route(
                     "POST sagas/parked/cancel",
@@ -65,7 +66,16 @@ final class SagaRepairRoutes {
     /** @param refused the number of instances to which the action did not apply, by reason */
     private record Repaired(int matching, int repaired, Map<String, Integer> refused) {}
 
+    /** @param causes the number of instances that are parked for each */
+    private record Parked(@JsonUnwrapped Selection selection, Map<String, Integer> causes) {}
+
     private SagaRepairRoutes() {}
+
+    private static Parked selection(Call call) throws SQLException {
+        List<String> keys = parked(call);
+        return new Parked(
+                Selection.of(keys), new ParkedReasons(call.warren().sagas(), SagaRoutes.saga(call)).count(keys));
+    }
 
     private static Object one(Call call, Repair repair) throws SQLException {
         try {

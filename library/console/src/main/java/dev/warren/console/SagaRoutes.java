@@ -1,5 +1,6 @@
 package dev.warren.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.console.Call.Route;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
@@ -13,6 +14,7 @@ import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,11 @@ final class SagaRoutes {
         }
     }
 
+    /** @param reason why the instance is parked, or null */
+    private record Waiting(
+            @JsonUnwrapped WaitingSagas.Member member,
+            @Nullable String reason) {}
+
     private SagaRoutes() {}
 
     private static List<SagaView> sagas(Call call) throws SQLException {
@@ -107,14 +114,22 @@ final class SagaRoutes {
         return (action instanceof Step.Call<?> ? "call " : "publish ") + action.label();
     }
 
-    private static Page<WaitingSagas.Member> waiting(Call call) throws SQLException {
+    private static Page<Waiting> waiting(Call call) throws SQLException {
         int limit = call.parameters().limit();
         var after = call.parameters().parsed("cursor", "the nextCursor of a page", cursor -> {
             String[] parts = cursor.split(" ", 2);
             return new WaitingSagas.Member(parts[1], Instant.parse(parts[0]), null);
         });
-        var rows = call.warren().sagas().list(group(call), after.orElse(null), limit + 1);
-        return Page.of(rows, limit, last -> last.since() + " " + last.key());
+        WaitingSagas group = group(call);
+        var reasons = new ParkedReasons(call.warren().sagas(), group.saga());
+        var rows = new ArrayList<Waiting>();
+        for (var it : call.warren().sagas().list(group, after.orElse(null), limit + 1)) {
+            rows.add(new Waiting(
+                    it,
+                    group.status() == SagaStatus.PARKED ? reasons.of(it.key()).orElse(null) : null));
+        }
+        return Page.of(
+                rows, limit, last -> last.member().since() + " " + last.member().key());
     }
 
     /** The queries read only the saga, status and step of a group. */

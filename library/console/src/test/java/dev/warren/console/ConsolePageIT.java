@@ -149,10 +149,16 @@ class ConsolePageIT {
         see("pre >> nth=0");
         act("Discard");
         see(".badge:text('Discarded')");
+        act("Restore");
+        see("li:has-text('Restored after it was discarded')");
+        act("Discard");
+        see(".badge:text('Discarded')");
         click("a:has-text('Same cause')");
         see("h1:text('one cause')");
         bakery.stock.add("rye");
-        act("Forecast");
+        click("main button:text-is('Forecast')");
+        see("dialog p:has-text('calls the handler of all 2 messages')");
+        confirm();
         see("dialog :text('2 of 2 would be handled')");
         click("dialog button:text('Close')");
         act("Redrive all");
@@ -198,7 +204,10 @@ class ConsolePageIT {
         check();
         open("sagas");
         click("tbody a:text('pay')");
+        see("td:has-text('the till refuses')");
         click("main button:text('Retry all')");
+        see("dialog li:has-text('1 ×'):has-text('the till refuses')");
+        check();
         see("dialog h2:text('Retry 1 instance?')");
         confirm();
         see("dialog strong:text('Applied to 1 of 1 instance')");
@@ -239,6 +248,7 @@ class ConsolePageIT {
         page.context().close();
 
         signIn("baker", false);
+        see("main small:has-text('A forecast calls the handler')");
         click("main button:text('Forecast and recover')");
         see("dialog dt:text('bakery/oven')");
         see("dialog strong:text('1 of the first 1 would be handled')");
@@ -255,6 +265,33 @@ class ConsolePageIT {
         assertThat(bakery.texts("select message_id from inbox")).doesNotContain(other);
         // Another test expects only its own actions.
         bakery.texts("delete from warren_console_audit where target ~ '^(gap|missing) ' returning id");
+    }
+
+    @Test
+    void a_refresh_keeps_the_focus_on_the_same_control_wherever_it_moves() {
+        signIn("reader", false);
+
+        assertThat(page.evaluate("""
+                async () => {
+                  const {h, patch} = await import("./dom.js");
+                  const root = document.body.appendChild(h("div", {tabindex: -1}));
+                  const show = (notices, keys) => patch(root, [
+                    notices.map((it) => h("div", null, h("a", {href: "#" + it}, it))),
+                    h("div", null, h("ul", null, keys.map((key) => h("li", {"data-key": key}, h("button", null, "Open")))))]);
+                  show([], ["a", "b", "c"]);
+                  const focused = root.querySelector("[data-key=b] button");
+                  focused.focus();
+                  const seen = [[[], ["new", "a", "b", "c"]], [["x"], ["b", "c", "a"]], [["y", "x"], ["c", "a", "b"]], [[], ["b"]]]
+                    .map(([notices, keys]) => {
+                      show(notices, keys);
+                      return [...root.querySelectorAll("li")].map((it) => it.dataset.key).join("") + " " + (document.activeElement === focused);
+                    });
+                  show(["x"], []);
+                  seen.push(document.activeElement === root);
+                  root.querySelector("a").focus();
+                  show(["y", "x"], []);
+                  return [...seen, document.activeElement.textContent].join();
+                }""")).isEqualTo("newabc true,bca true,cab true,b true,true,x");
     }
 
     /** Returns the inbox id of an event whose handling is undone. */

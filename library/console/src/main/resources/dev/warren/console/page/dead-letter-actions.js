@@ -1,10 +1,10 @@
-// The buttons and dialogs that forecast, redrive, edit and discard dead letters.
+// The buttons and dialogs that forecast, redrive, edit, discard and restore dead letters.
 import {ask, askAbout, checkbox, field, reasonField, textArea} from "./dialog.js";
 import {h} from "./dom.js";
 import {brief, indented, number, plural} from "./format.js";
-import {button, notice} from "./parts.js";
+import {button, forecastWarning, notice} from "./parts.js";
 
-const FORECAST = "The handler runs in a transaction that is rolled back. Anything that it does outside the database does happen.";
+const MOST_FORECAST = 1000;
 const PROGRESS_MILLIS = 500;
 
 const force = () => checkbox("Include messages older than the inbox's retention period, which may be handled twice", "force");
@@ -12,7 +12,7 @@ const force = () => checkbox("Include messages older than the inbox's retention 
 export const letterActions = (source, letter) => [
   button("Discard", () => ask({
     title: "Discard this message?",
-    text: "It will never be handled. Ordered events that wait for it are released.",
+    text: "It is not handled unless you restore it. Ordered events that wait for it are released.",
     fields: reasonField(),
     confirm: "Discard",
     danger: true,
@@ -21,7 +21,7 @@ export const letterActions = (source, letter) => [
   button("Edit", () => edit(source, letter)),
   button("Forecast", () => ask({
     title: "Forecast a redrive",
-    text: FORECAST,
+    text: forecastWarning("this message"),
     fields: force(),
     confirm: "Run forecast",
     perform: async (form) => forecast(await source.forecast(letter.id, "force" in form)),
@@ -35,23 +35,31 @@ export const letterActions = (source, letter) => [
   }), "primary"),
 ];
 
+export const restoreButton = (source, letter) => button("Restore", () => ask({
+  title: "Restore this message?",
+  text: "It is parked again, so that you can redrive it. If it is ordered, later events may already have been handled.",
+  confirm: "Restore",
+  perform: () => source.restore(letter.id),
+}));
+
 export const groupActions = (source, group) => [
   button("Discard", () => askAbout(source.selection(group), ({count, token}) => ({
     title: `Discard ${plural(count, "message")}?`,
-    text: "They will never be handled. Messages that fail from now on are not included.",
+    text: "They are not handled unless you restore them one by one. Messages that fail from now on are not included.",
     fields: reasonField(),
     confirm: "Discard",
     danger: true,
     perform: async ({reason}) =>
       notice("good", `Discarded ${plural((await source.discardGroup(group, reason, token)).discarded, "message")}.`),
   })), "danger"),
-  button("Forecast", () => ask({
+  button("Forecast", () => askAbout(source.selection(group), ({count}) => ({
     title: "Forecast a redrive",
-    text: `The oldest 1,000 messages are tried. ${FORECAST}`,
+    text: forecastWarning(count === 1 ? "this message"
+      : count > MOST_FORECAST ? `each of the oldest ${number(MOST_FORECAST)} messages` : `all ${number(count)} messages`),
     fields: force(),
     confirm: "Run forecast",
     perform: async (form) => forecast(await source.forecastGroup(group, "force" in form)),
-  })),
+  }))),
   button("Redrive all", () => askAbout(source.selection(group), ({count, token}) => ({
     title: `Redrive ${plural(count, "message")}?`,
     text: "One is sent first, then ten, then the rest. The redrive continues if you close this dialog.",

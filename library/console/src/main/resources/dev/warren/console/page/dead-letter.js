@@ -1,5 +1,5 @@
 // One dead letter with its stack trace, message and history.
-import {letterActions} from "./dead-letter-actions.js";
+import {letterActions, restoreButton} from "./dead-letter-actions.js";
 import {h} from "./dom.js";
 import {brief, doneBy, number, words} from "./format.js";
 import {messageCards} from "./message.js";
@@ -17,7 +17,8 @@ export const deadLetterView = (source, {parameters, href, link, mayChange, corre
     heading(letter.type ?? "Message without a type", {
       back: {label: parameters.group ? "Same cause" : "Dead letters", href: href({group: parameters.group})},
       status: statusBadge(letter.status),
-      actions: mayChange && letter.status === "PARKED" && letterActions(source, letter),
+      actions: mayChange && (letter.status === "PARKED" ? letterActions(source, letter)
+        : letter.status === "DISCARDED" && restoreButton(source, letter)),
     }),
     letter.status === "HANDLED" ? notice("good", "The message was redriven and handled.") : notice("bad", brief(letter.reason)),
     h("div", {class: "columns"},

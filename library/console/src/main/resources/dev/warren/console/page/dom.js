@@ -28,22 +28,49 @@ const nodes = (content) => [content].flat(Infinity).filter((it) => it != null &&
  * The children of an element with the attribute `data-unmanaged` are left alone.
  */
 export function patch(element, content) {
-  patchChildren(element, h("div", null, content));
+  const model = h("div", null, content);
+  const focused = element !== document.activeElement && element.contains(document.activeElement) && document.activeElement;
+  const twin = focused && alike(model, focused)[alike(element, focused).indexOf(focused)];
+  patchChildren(element, model, pairs(lineage(twin, model), lineage(focused, element)));
+  if (focused && !focused.isConnected) (twin?.isConnected ? twin : element.closest("[tabindex]"))?.focus({preventScroll: true});
 }
 
-function patchChildren(element, model) {
+const purpose = (control) => JSON.stringify([control.closest("[data-key]")?.dataset.key,
+  control.getAttribute("href") ?? control.getAttribute("aria-label") ?? control.getAttribute("name") ?? control.textContent]);
+
+const alike = (root, control) => [...root.querySelectorAll(control.localName)].filter((it) => purpose(it) === purpose(control));
+
+const lineage = (node, root) => (!node || node === root ? [] : [...lineage(node.parentNode, root), node]);
+
+const kind = (node) => `${node.nodeName} ${node.dataset?.key}`;
+
+/** Maps the model's elements around the focus to the current ones, so that new content before them cannot take their place. */
+const pairs = (wanted, current) => new Map(wanted.map(kind).join() === current.map(kind).join()
+  ? wanted.map((next, depth) => [next, current[depth]]) : []);
+
+function patchChildren(element, model, pinned) {
   const wanted = [...model.childNodes];
-  wanted.forEach((next, index) => {
-    const current = element.childNodes[index];
-    if (!current) element.append(next);
-    else if (current.nodeName !== next.nodeName || current.dataset?.key !== next.dataset?.key) current.replaceWith(next);
-    else if (current.nodeType !== Node.TEXT_NODE) patchElement(current, next);
-    else if (current.data !== next.data) current.data = next.data;
+  const reserved = new Set(pinned.values());
+  const spare = new Map();
+  for (const node of [...element.childNodes].filter((it) => !reserved.has(it))) {
+    spare.set(kind(node), [...(spare.get(kind(node)) ?? []), node]);
+  }
+  const children = wanted.map((next) => {
+    const current = pinned.get(next) ?? spare.get(kind(next))?.shift();
+    if (current?.nodeType === Node.ELEMENT_NODE) patchElement(current, next, pinned);
+    else if (current && current.data !== next.data) current.data = next.data;
+    return current ?? next;
   });
-  while (element.childNodes.length > wanted.length) element.lastChild.remove();
+  [...spare.values()].flat().forEach((node) => node.remove());
+  // An element that is moved loses the focus, so the others move around it.
+  let place = element.firstChild;
+  for (const child of children) {
+    if (child === place || child.contains(document.activeElement)) place = child.nextSibling;
+    else element.insertBefore(child, place);
+  }
 }
 
-function patchElement(current, next) {
+function patchElement(current, next, pinned) {
   for (const name of current.getAttributeNames()) {
     if (!next.hasAttribute(name)) current.removeAttribute(name);
   }
@@ -52,5 +79,5 @@ function patchElement(current, next) {
   }
   current.onclick = next.onclick;
   current.onsubmit = next.onsubmit;
-  if (!next.hasAttribute("data-unmanaged")) patchChildren(current, next);
+  if (!next.hasAttribute("data-unmanaged")) patchChildren(current, next, pinned);
 }

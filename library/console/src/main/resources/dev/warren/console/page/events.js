@@ -2,7 +2,7 @@
 import {h} from "./dom.js";
 import {absolute} from "./format.js";
 import {card, empty, heading, mono, pager, table, tabs, time} from "./parts.js";
-import {cancelButton, KINDS, messageLink, skipButton, waitingMessageView} from "./waiting-message.js";
+import {BUTTONS, KINDS, messageLink, skipButton, waitingMessageView} from "./waiting-message.js";
 
 export function eventsView(source, context) {
   const {parameters, href, link, mayChange} = context;
@@ -16,7 +16,7 @@ export function eventsView(source, context) {
     kind === "RECURRING" && {title: "Name", kind: "name", cell: (it) => it.name ?? "none"},
     {title: "Due", kind: "short", cell: (it) => time(it.due)},
     {title: "Local time", kind: "short", cell: (it) => absolute(it.due)},
-    kind === "DELAYED" && mayChange && {title: "Actions", kind: "buttons", cell: (it) => cancelButton(source, it, it.due)},
+    BUTTONS[kind] && mayChange && {title: "Actions", kind: "buttons", cell: (it) => BUTTONS[kind](source, it, it.due)},
   ];
   const held = [
     {title: "Missing event", kind: "name", cell: (it) => h("a", {href: link("search", {q: it.waitsFor})}, mono(it.waitsFor))},

@@ -3,11 +3,12 @@ import {ask, inform} from "./dialog.js";
 import {h} from "./dom.js";
 import {absolute, brief, number, plural} from "./format.js";
 import {icon} from "./icons.js";
-import {button, card, facts, notice} from "./parts.js";
+import {button, card, detail, facts, forecastWarning, notice} from "./parts.js";
 
 /** Returns the card for the text that health has under `gap`. */
 export const gapCard = (source, summary, mayChange) => card("Events may be missing",
-  h("ul", {class: "rows"}, h("li", {class: "bad"}, icon("alert"), h("div", null, summary))),
+  h("ul", {class: "rows"}, h("li", {class: "bad"}, icon("alert"), h("div", null, summary,
+    mayChange && detail(forecastWarning("each of the first missing events"))))),
   mayChange && h("div", {class: "actions"},
     button("Forecast and recover", waiting(() => recover(source)), "primary"),
     button("Dismiss", waiting(() => dismiss(source)))));

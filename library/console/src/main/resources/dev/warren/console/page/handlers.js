@@ -2,6 +2,7 @@ import {h} from "./dom.js";
 import {duration, number, rate} from "./format.js";
 import {badge, card, detail, empty, heading, notice, table} from "./parts.js";
 import {deciderButton, pauseButton, pausedBy, pauseOf, resumeButton} from "./pause.js";
+import {waitingIn} from "./queues.js";
 import {recentRate} from "./rates.js";
 
 export function handlersView(source, {mayChange}) {
@@ -13,7 +14,7 @@ export function handlersView(source, {mayChange}) {
     };
     const state = (handler) => health.handlers[handler.name];
     const calls = ({name}) => recentRate(readings, (it) => it.handlers.find((other) => other.name === name)?.calls ?? 0);
-    const waiting = (handler) => queues.find((queue) => queue.name === handler.queue)?.messages;
+    const waiting = (handler) => waitingIn(queues.find((queue) => queue.name === handler.queue));
     const known = (value, format) => (value == null ? "–" : format(value));
     return table([
       {title: "Handler", cell: (it) => [h("strong", null, it.name), detail(describe(it)), pause(it)]},

@@ -4,7 +4,7 @@ import {gapCard} from "./gap.js";
 import {isOpen} from "./handlers.js";
 import {icon} from "./icons.js";
 import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
-import {queueTable} from "./queues.js";
+import {queueTable, waitingIn} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
 const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "gap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
@@ -89,8 +89,8 @@ function attention({health, totals, queues, pauses}, link) {
       ? item("warn", `Handler ${name} is paused`, Object.hasOwn(pauses, name)
         ? [`In all instances, by ${pauses[name].actor}`, pauses[name].reason].filter(Boolean).join(": ") : "In this instance only.", link("handlers"))
       : item("bad", `Handler ${name} is overdue`, state, link("handlers"))),
-    queues.filter((queue) => queue.messages >= DEEP_QUEUE).map((queue) =>
-      item("warn", `Queue ${queue.name} has a backlog`, `${plural(queue.messages, "message")} are waiting.`)),
+    queues.filter((queue) => waitingIn(queue) >= DEEP_QUEUE).map((queue) =>
+      item("warn", `Queue ${queue.name} has a backlog`, `${plural(waitingIn(queue), "message")} are waiting.`)),
   ].flat().filter(Boolean);
 }
 

@@ -32,6 +32,9 @@ export const empty = (title, text, name = "check") =>
 export const notice = (tone, ...content) =>
   h("div", {class: `notice ${tone}`}, icon(tone === "good" ? "check" : "alert"), h("div", null, content));
 
+export const forecastWarning = (messages) => `A forecast calls the handler of ${messages}, without a rate limit. `
+  + "The transaction is rolled back, but emails, payments and other calls to other systems do happen.";
+
 /** Shows pairs of a name and a value. A pair without a value is left out. */
 export const facts = (pairs) =>
   h("dl", {class: "facts"}, pairs.filter(([, value]) => value != null).map(([name, value]) =>

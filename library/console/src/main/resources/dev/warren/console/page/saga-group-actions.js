@@ -1,7 +1,7 @@
 // The buttons that repair all instances that are parked in one step.
 import {askAbout, reasonField} from "./dialog.js";
 import {h} from "./dom.js";
-import {number, plural} from "./format.js";
+import {brief, number, plural} from "./format.js";
 import {button, notice} from "./parts.js";
 
 const ACTIONS = {
@@ -12,15 +12,26 @@ const ACTIONS = {
 };
 
 export const parkedActions = (source, saga, step) => Object.entries(ACTIONS).map(([action, {label, verb, kind, text}]) =>
-  button(label, () => askAbout(source.selection(saga, step), ({count, token}) => ({
+  button(label, () => askAbout(source.selection(saga, step), ({count, token, causes}) => ({
     title: `${verb} ${plural(count, "instance")}?`,
     text,
-    fields: action !== "retry" && reasonField(),
+    fields: [whyParked(count, Object.entries(causes)), action !== "retry" && reasonField()],
     confirm: label,
     dismiss: "Back",
     danger: kind === "danger",
     perform: async ({reason}) => result(await source.repairGroup(action, {saga, step, reason, selection: token})),
   })), kind));
+
+const MOST_CAUSES = 5;
+
+function whyParked(count, causes) {
+  const examined = causes.reduce((sum, [, instances]) => sum + instances, 0);
+  return examined > 0 && notice("warn",
+    h("strong", null, examined < count ? `Why a sample of ${number(examined)} is parked` : "Why they are parked"),
+    h("ul", null,
+      causes.toSorted((a, b) => b[1] - a[1]).slice(0, MOST_CAUSES).map(([cause, instances]) => h("li", null, `${number(instances)} × ${brief(cause)}`)),
+      causes.length > MOST_CAUSES && h("li", null, plural(causes.length - MOST_CAUSES, "other cause"))));
+}
 
 const result = ({matching, repaired, refused}) => notice(repaired === matching ? "good" : "warn",
   h("strong", null, `Applied to ${number(repaired)} of ${plural(matching, "instance")}`),

@@ -1,4 +1,5 @@
 import {h} from "./dom.js";
+import {brief} from "./format.js";
 import {card, empty, heading, mono, pager, table, time} from "./parts.js";
 import {counted, sagaDiagram} from "./saga-diagram.js";
 import {parkedActions} from "./saga-group-actions.js";
@@ -58,8 +59,9 @@ function waitingView(source, {parameters, href, mayChange}) {
         h("div", {class: "stack"},
           card("Instances", page.items.length === 0 ? empty("None left", "No instance waits in this step.") : table([
             {title: "Key", cell: (it) => h("a", {href: href({saga, key: it.key})}, mono(it.key))},
+            status === "PARKED" && {title: "Reason", cell: (it) => brief(it.reason ?? "–")},
             {title: "Since", kind: "short", cell: (it) => time(it.since)},
-            {title: "Deadline", kind: "short", cell: (it) => (it.deadline ? time(it.deadline) : "none")},
+            status !== "PARKED" && {title: "Deadline", kind: "short", cell: (it) => (it.deadline ? time(it.deadline) : "none")},
           ], page.items, (it) => it.key)),
           pager(page, parameters, href)),
         forecastCard(forecast)),

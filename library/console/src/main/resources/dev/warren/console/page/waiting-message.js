@@ -16,7 +16,7 @@ export const KINDS = {
 export const messageLink = ({id, type, messageId}, kind, link) =>
   [h("a", {href: link("events", {kind, id})}, type ?? "no type"), detail(mono(messageId ?? id))];
 
-export const cancelButton = (source, {id, type, subject}, due, done = () => {}) => button("Cancel event", () => ask({
+const cancelButton = (source, {id, type, subject}, due, done = () => {}) => button("Cancel event", () => ask({
   title: "Cancel this event?",
   text: `${type}${subject ? ` about ${subject}` : ""} is due at ${absolute(due)}. It will never be published.`,
   confirm: "Cancel event",
@@ -24,6 +24,16 @@ export const cancelButton = (source, {id, type, subject}, due, done = () => {}) 
   danger: true,
   perform: () => source.cancel(id).then(done),
 }));
+
+const retryButton = (source, {id, type, subject}, due, done = () => {}) => button("Retry now", () => ask({
+  title: "Start this retry now?",
+  text: `${type ?? "The message"}${subject ? ` about ${subject}` : ""} is due at ${absolute(due)}. If it fails again, that counts as an attempt.`,
+  confirm: "Retry now",
+  perform: () => source.retry(id).then(done),
+}));
+
+/** The button for each kind of message in the outbox that has one. */
+export const BUTTONS = {DELAYED: cancelButton, RETRY: retryButton};
 
 export const skipButton = (source, {waitsFor, subject}) => button("Skip event", () => ask({
   title: `Stop waiting for the previous event${subject ? ` about ${subject}` : ""}?`,
@@ -40,7 +50,7 @@ export const waitingMessageView = (source, {parameters: {id, kind}, href, link, 
     heading(it.type ?? "Message without a type", {
       back: {label: "Waiting events", href: href({kind: it.kind})},
       status: badge(KINDS[it.kind].status, KINDS[it.kind].tone),
-      actions: mayChange && it.kind === "DELAYED" && cancelButton(source, it, it.time, () => void (location.href = href({kind: it.kind}))),
+      actions: mayChange && BUTTONS[it.kind]?.(source, it, it.time, () => void (location.href = href({kind: it.kind}))),
     }),
     notice("info", it.why),
     h("div", {class: "columns"},

@@ -110,6 +110,11 @@ public final class Deliveries {
         return new DryRun(context.transactions(), router);
     }
 
+    /** Returns how many messages this instance has postponed, and will return to the queue within seconds. */
+    public int postponed(String queue) {
+        return copies.postponed(queue);
+    }
+
     public Outages outages() {
         return outages;
     }

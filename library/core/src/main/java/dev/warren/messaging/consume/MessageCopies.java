@@ -7,20 +7,26 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.consume.Outages.AbandonedException;
+import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Commits copies of deliveries to the outbox: retries, dead letters and forwarded messages. Waits out any outage. */
 final class MessageCopies {
@@ -29,11 +35,17 @@ final class MessageCopies {
 
     private static final int MOST_TIMERS = 2_000;
 
+    /** An operator has no time to start a shorter retry early. */
+    private static final Duration LONGEST_UNCHECKED = Duration.ofSeconds(2);
+
+    private static final Logger log = LoggerFactory.getLogger(Deliveries.LOGGER_NAME);
+
     private final ServiceContext context;
     private final Outages outages;
     private final Background background;
     private final Duration claimAge;
     private final Semaphore timers = new Semaphore(MOST_TIMERS);
+    private final Map<String, Integer> postponed = new ConcurrentHashMap<>();
     private volatile boolean avoidsRetryQueues;
 
     MessageCopies(ServiceContext context, Outages outages, Background background, Duration claimAge) {
@@ -124,13 +136,37 @@ final class MessageCopies {
         // Nothing is sent yet, but an idle sweep would look too late.
         context.relay().accept(List.of());
         if (hasTimer && timers.tryAcquire()) {
+            int counted = Headers.of(copy.properties()).containsKey(FailedMessages.POSTPONED) ? 1 : 0;
+            postponed.merge(copy.routingKey(), counted, Integer::sum);
             background.schedule(
                     () -> {
                         timers.release();
-                        context.relay().accept(List.of(copy));
+                        postponed.merge(copy.routingKey(), -counted, Integer::sum);
+                        if (delay.compareTo(LONGEST_UNCHECKED) <= 0) {
+                            context.relay().accept(List.of(copy));
+                        } else {
+                            background.execute(() -> relayIfWaiting(copy));
+                        }
                     },
                     delay);
         }
+    }
+
+    /** An operator may have started the retry early, and a second copy would get its own series of attempts. */
+    private void relayIfWaiting(Message copy) {
+        try {
+            if (!Availability.call(
+                    context.transactions(), it -> context.outbox().contains(it, copy.id()))) {
+                return;
+            }
+        } catch (SQLException | RuntimeException e) {
+            log.debug("The retry {} is sent although the outbox could not be read: {}", copy.id(), e.toString());
+        }
+        context.relay().accept(List.of(copy));
+    }
+
+    int postponed(String queue) {
+        return postponed.getOrDefault(queue, 0);
     }
 
     /**

@@ -56,6 +56,13 @@ public final class OpenDeliveries implements MetricsCollector {
         return channels.values().stream().mapToInt(it -> it.tags().size()).sum();
     }
 
+    public int count(String queue) {
+        return channels.entrySet().stream()
+                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
+                .mapToInt(it -> it.getValue().tags().size())
+                .sum();
+    }
+
     /** Identifies the first open delivery on each of a queue's channels. */
     public Set<Object> oldest(String queue) {
         return channels.entrySet().stream()

@@ -157,6 +157,11 @@ public class Outbox {
         insert(transaction, INSERT_ONE, message, due, due.minus(age));
     }
 
+    public boolean contains(Connection transaction, UUID id) throws SQLException {
+        return !Sql.select(transaction, "select from /*warren.*/outbox where id = ?", row -> true, id)
+                .isEmpty();
+    }
+
     /** Takes one back that is not due yet; whether there was one. */
     public boolean cancel(Connection transaction, UUID id, Instant now) throws SQLException {
         String cancel = "delete from /*warren.*/outbox where id = ? and said_at > ? returning id"

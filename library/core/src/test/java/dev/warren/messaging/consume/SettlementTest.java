@@ -72,6 +72,11 @@ class SettlementTest implements Route {
         public void insertUntil(Connection transaction, Message message, Instant due, Duration age) {
             insert(transaction, List.of(message), due);
         }
+
+        @Override
+        public boolean contains(Connection transaction, UUID id) {
+            return true;
+        }
     };
     private int prefetch = 512;
     private @Nullable Acknowledgements acknowledgements;
