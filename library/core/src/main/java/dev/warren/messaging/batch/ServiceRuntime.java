@@ -293,6 +293,12 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 || (isPaused() && queue.equals(participant.queue()))
                 || handlers.filter(it -> it.mayWait(queue)).isPresent();
         progress.add(Kind.BACKLOG, new QueueMovement(queues, depths, open, mayWait));
+        for (String queue : queues) {
+            Gauge.builder("warren.queue.held", this, it -> open.count(queue) + it.deliveries.postponed(queue))
+                    .tag("queue", queue)
+                    .description("Messages that this instance has taken from a queue and has not finished")
+                    .register(resources.meters());
+        }
     }
 
     /** Returns the pauses of a service that has only a decider. */
