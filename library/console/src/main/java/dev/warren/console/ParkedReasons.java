@@ -3,7 +3,6 @@ package dev.warren.console;
 import dev.warren.Sagas;
 import dev.warren.messaging.search.Cause;
 import dev.warren.saga.SagaInstance;
-import dev.warren.saga.StepState;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ record ParkedReasons(Sagas sagas, String saga) {
     /** The rest of a problem's text is a stack trace. */
     private static String reason(SagaInstance instance) {
         return instance.steps().values().stream()
-                .filter(it -> it.status() == StepState.Status.PARKED)
+                .filter(SagaRepairRoutes::needsRepair)
                 .map(it ->
                         Objects.toString(it.problem(), "").lines().findFirst().orElse("no reason was recorded"))
                 .distinct()

@@ -131,13 +131,19 @@ final class SagaRepairRoutes {
         return new Repaired(keys.size(), repaired, refused);
     }
 
+    /** From the pivot on, a step that gets no answer parks its instance, but keeps running. */
+    static boolean needsRepair(StepState step) {
+        return step.status() == StepState.Status.PARKED
+                || (step.status() == StepState.Status.RUNNING && step.problem() != null);
+    }
+
     /** A group's step stands for all items of a list, and for parallel steps. */
     private static List<String> parkedSteps(Call call, String key) throws SQLException {
         String group = call.parameters().text("step");
         var steps =
                 call.warren().sagas().find(SagaRoutes.saga(call), key).filter(it -> group.equals(it.step())).stream()
                         .flatMap(it -> it.steps().entrySet().stream())
-                        .filter(it -> it.getValue().status() == StepState.Status.PARKED)
+                        .filter(it -> needsRepair(it.getValue()))
                         .map(Map.Entry::getKey)
                         .toList();
         if (steps.isEmpty()) {

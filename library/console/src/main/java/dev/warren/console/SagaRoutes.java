@@ -10,13 +10,14 @@ import dev.warren.saga.SagaModel;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
 import dev.warren.saga.StepFlow;
+import dev.warren.saga.StepNames;
 import dev.warren.saga.StepState;
 import dev.warren.saga.WaitingSagas;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that show sagas. */
@@ -58,15 +59,17 @@ final class SagaRoutes {
             StepState.Status status,
             int attempts,
             boolean maySkip,
+            boolean mayMarkCompensated,
             @Nullable String problem) {
 
-        static Progress of(Map.Entry<String, StepState> step) {
-            StepState state = step.getValue();
+        /** @param defined null for the final event */
+        static Progress of(String name, StepState state, @Nullable Step<?> defined, boolean isCommitted) {
             return new Progress(
-                    step.getKey(),
+                    name,
                     state.status(),
                     state.attempts(),
-                    state.isParkedBeforeCompensation(),
+                    defined == null ? state.isParkedBeforeCompensation() : defined.maySkip(state, isCommitted),
+                    defined != null && defined.mayMarkCompensated(state),
                     state.problem());
         }
     }
@@ -153,10 +156,28 @@ final class SagaRoutes {
                 it.deadline(),
                 it.data(),
                 it.reason(),
-                it.steps().entrySet().stream().map(Progress::of).toList(),
+                progress(call, it),
                 it.history(),
                 it.auditLog(),
                 it.forecast());
+    }
+
+    private static List<Progress> progress(Call call, SagaInstance instance) {
+        var defined = new HashMap<String, Step<?>>();
+        call.operations()
+                .sagaModel(instance.saga())
+                .ifPresent(it -> it.steps().forEach(step -> defined.put(step.name(), step)));
+        boolean isCommitted = instance.reason() == null
+                && instance.steps().entrySet().stream().anyMatch(it -> {
+                    Step<?> step = defined.get(it.getKey());
+                    return step != null
+                            && step.flow().is(StepFlow.Trait.PIVOT)
+                            && it.getValue().isBeyondReturn();
+                });
+        return instance.steps().entrySet().stream()
+                .map(it ->
+                        Progress.of(it.getKey(), it.getValue(), defined.get(StepNames.base(it.getKey())), isCommitted))
+                .toList();
     }
 
     static String saga(Call call) {

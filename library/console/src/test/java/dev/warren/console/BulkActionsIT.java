@@ -84,6 +84,22 @@ class BulkActionsIT {
     }
 
     @Test
+    void unanswered_steps_after_the_pivot_are_skipped_singly_or_by_group() throws Exception {
+        depot.isCarrierSilent.set(true);
+        Depot.Instance it = depot.start();
+        it.sell("A-1");
+        await().until(() -> depot.count("warren_sagas where status = 'PARKED'") == 1);
+        assertThat(it.get("sagas/instance?saga=sale&key=A-1").get("steps").findValuesAsText("maySkip"))
+                .containsExactly("false", "true", "true");
+
+        it.post("sagas/skip?saga=sale&key=A-1&step=ship%5Bpen%5D&reason=by+post");
+        await().until(() -> depot.count("warren_sagas where status = 'PARKED'") == 1);
+        it.post("sagas/parked/skip?saga=sale&step=ship&reason=by+post");
+
+        assertThat(depot.count("warren_sagas where status = 'COMPLETED'")).isOne();
+    }
+
+    @Test
     void parked_sagas_are_repaired_by_group_in_each_of_their_parked_steps() throws Exception {
         Depot.Instance it = depot.start();
         String bothParked = "warren_sagas where status = 'PARKED' and progress::text not like '%RUNNING%'";

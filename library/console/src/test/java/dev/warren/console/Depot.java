@@ -64,6 +64,7 @@ final class Depot implements AutoCloseable {
     final HikariDataSource database = (HikariDataSource) TestDatabase.fresh().pool();
     final Set<String> packed = ConcurrentHashMap.newKeySet();
     final AtomicBoolean isRepaired = new AtomicBoolean();
+    final AtomicBoolean isCarrierSilent = new AtomicBoolean();
 
     private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -128,6 +129,9 @@ final class Depot implements AutoCloseable {
                 .saga(SALE)
                 .effect(CHARGE, (sale, key) -> {})
                 .effect(SHIP, (line, key) -> {
+                    if (isCarrierSilent.get()) {
+                        throw new IllegalStateException("the carrier does not answer");
+                    }
                     if (!isRepaired.get()) {
                         throw new NonRetryableException("the carrier refuses the login");
                     }

@@ -41,7 +41,7 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
   });
   const markCompensated = (step) => ask({
     title: `Mark ${step} as compensated?`,
-    text: "Do this only if the step was undone by other means. The saga continues with the earlier steps.",
+    text: "Do this only if the step was undone by other means, or has no effect. The saga continues with the earlier steps.",
     fields: reasonField(),
     confirm: "Mark compensated",
     perform: ({reason}) => source.markCompensated(saga, key, step, reason),
@@ -51,10 +51,10 @@ export function instanceView(source, {parameters: {saga, key}, href, mayChange})
     {title: "Step", cell: (it) => [h("strong", null, it.name), it.problem && detail(brief(it.problem))]},
     {title: "Status", kind: "short", cell: (it) => sagaBadge(it.status)},
     {title: "Attempts", kind: "number", cell: (it) => number(it.attempts)},
-    mayChange && {title: "Actions", kind: "buttons", cell: (it) => ACTIVE.has(it.status) && [
-      button("Retry", () => retry(it.name)),
-      it.maySkip ? button("Skip", () => skip(it.name))
-        : it.status !== "RUNNING" && button("Mark compensated", () => markCompensated(it.name)),
+    mayChange && {title: "Actions", kind: "buttons", cell: (it) => [
+      ACTIVE.has(it.status) && button("Retry", () => retry(it.name)),
+      it.maySkip && button("Skip", () => skip(it.name)),
+      it.mayMarkCompensated && button("Mark compensated", () => markCompensated(it.name)),
     ]},
   ], instance.steps, (it) => it.name);
 
