@@ -128,6 +128,7 @@ final class Description {
             EventClassCheck.consumed(checked, event, genericTypes.getOrDefault(event, event), isForeign);
         }
         published.forEach(it -> EventClassCheck.requireContent(checked, it));
+        routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
         published.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
     }
 
@@ -252,11 +253,19 @@ final class Description {
             return handler;
         }
         Events events = events();
-        HandlerDefinition.Body body = call -> {
-            UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
-            new Erasures(privacy)
-                    .erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
-            handler.body().call(call);
+        var body = new HandlerDefinition.Body() {
+            @Override
+            public void call(Invocation call) throws Exception {
+                skip(call);
+                handler.body().call(call);
+            }
+
+            @Override
+            public void skip(Invocation call) throws Exception {
+                UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
+                new Erasures(privacy)
+                        .erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
+            }
         };
         return new HandlerDefinition(
                 handler.givenName(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.ForeignMessage;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +84,7 @@ final class Events {
                 published,
                 event -> name(event, published),
                 schemas::get,
-                this::read,
+                new Reader(),
                 (name, event) -> write(event),
                 event -> definition(event.getClass()).subjectId(event),
                 event -> Optional.empty(),
@@ -104,21 +106,37 @@ final class Events {
                         .formatted(type.getName(), type.getSimpleName()));
     }
 
-    private Object read(String name, byte[] body) {
+    private final class Reader implements BiFunction<String, byte[], Object>, ForeignMessage.Reader {
+        @Override
+        public Object apply(String name, byte[] body) {
+            return Events.this.read(name, body, null);
+        }
+
+        @Override
+        public Object read(String name, ForeignMessage message) {
+            return Events.this.read(name, message.body(), message);
+        }
+    }
+
+    private Object read(String name, byte[] body, @Nullable ForeignMessage foreign) {
         Class<?> type = Objects.requireNonNull(byName.get(name), "The event type has no class")
                 .type();
-        Object event = deserialize(name, body, type);
+        Object event = deserialize(name, body, foreign, type);
         for (var upcast = upcasts.get(type); upcast != null; upcast = upcasts.get(upcast.to())) {
             event = Objects.requireNonNull(upcast.convert().apply(event), "An upcast returned null");
         }
         return event;
     }
 
-    private Object deserialize(String name, byte[] body, Class<?> type) {
+    private Object deserialize(String name, byte[] body, @Nullable ForeignMessage foreign, Class<?> type) {
         try {
-            Object event = codec instanceof JacksonCodec(CheckedCodec generic)
-                    ? generic.read(body, genericTypes.getOrDefault(type, type))
-                    : codec.read(body, type);
+            Object event;
+            if (codec instanceof JacksonCodec(CheckedCodec checked)) {
+                Type generic = genericTypes.getOrDefault(type, type);
+                event = foreign == null ? checked.read(body, generic) : checked.read(foreign, generic);
+            } else {
+                event = codec.read(body, type);
+            }
             if (event == null) {
                 throw new IOException("the body is null");
             }

@@ -71,7 +71,8 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
                     listener.transaction().run(current.connection(), () -> listener.call(event, current::message)));
             listener.transaction().transactions().ifPresent(handler::transactions);
         } else {
-            handler.nonTransactional((event, message) -> listener.call(event, () -> message));
+            handler.nonTransactional(
+                    (event, message) -> listener.transaction().runWithout(() -> listener.call(event, () -> message)));
         }
         if (options.concurrency() != 0) {
             handler.concurrency(options.concurrency());

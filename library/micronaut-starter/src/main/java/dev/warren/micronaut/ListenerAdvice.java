@@ -5,6 +5,7 @@ import io.micronaut.aop.Interceptor;
 import io.micronaut.aop.InterceptorKind;
 import io.micronaut.aop.InterceptorRegistry;
 import io.micronaut.aop.MethodInterceptor;
+import io.micronaut.context.BeanContext;
 import io.micronaut.context.BeanRegistration;
 import io.micronaut.context.event.BeanCreatedEvent;
 import io.micronaut.context.event.BeanCreatedEventListener;
@@ -18,16 +19,19 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adds {@link AdvisedCalls} to each listener that has other advice than its transaction, such as {@code @Retryable}. */
+/**
+ * Adds {@link AdvisedCalls} to each listener that has other advice than its transaction, such as {@code @Retryable},
+ * and {@link CalledTransaction} to the methods that a listener may call.
+ */
 @Singleton
 final class ListenerAdvice implements BeanCreatedEventListener<InterceptorRegistry> {
 
     @Override
     public InterceptorRegistry onCreated(BeanCreatedEvent<InterceptorRegistry> event) {
-        return new Guarding(event.getBean());
+        return new Guarding(event.getBean(), event.getSource());
     }
 
-    private record Guarding(InterceptorRegistry registry) implements InterceptorRegistry {
+    private record Guarding(InterceptorRegistry registry, BeanContext beans) implements InterceptorRegistry {
 
         @Override
         @SuppressWarnings("unchecked") // the guards accept any bean
@@ -35,19 +39,24 @@ final class ListenerAdvice implements BeanCreatedEventListener<InterceptorRegist
                 Executable<T, ?> method,
                 Collection<BeanRegistration<Interceptor<T, ?>>> candidates,
                 InterceptorKind kind) {
-            Interceptor<T, ?>[] found = registry.resolveInterceptors(method, candidates, kind);
-            var chain = new ArrayList<Interceptor<?, ?>>(List.of(found));
-            if (kind != InterceptorKind.AROUND
-                    || !method.getAnnotationMetadata().hasStereotype(WarrenListener.class)
-                    || chain.stream().allMatch(TransactionalInterceptor.class::isInstance)) {
-                return found;
+            var chain = new ArrayList<Interceptor<?, ?>>(List.of(registry.resolveInterceptors(method, candidates, kind)));
+            if (kind == InterceptorKind.AROUND
+                    && method.getAnnotationMetadata().hasStereotype(WarrenListener.class)
+                    && !chain.stream().allMatch(TransactionalInterceptor.class::isInstance)) {
+                guard(chain);
             }
+            if (chain.stream().anyMatch(TransactionalInterceptor.class::isInstance)) {
+                CalledTransaction.of(beans, method.getAnnotationMetadata()).ifPresent(chain::addFirst);
+            }
+            return chain.toArray(Interceptor[]::new);
+        }
+
+        private static void guard(List<Interceptor<?, ?>> chain) {
             MethodInterceptor<Object, Object> rethrow = call -> unchecked(() -> AdvisedCalls.rethrow(call::proceed));
             MethodInterceptor<Object, Object> isolate =
                     call -> unchecked(() -> AdvisedCalls.isolate(call::proceed, () -> () -> {}));
             chain.add(chain.size() - (chain.getLast() instanceof TransactionalInterceptor ? 1 : 0), rethrow);
             chain.add(isolate);
-            return chain.toArray(Interceptor[]::new);
         }
 
         @Override

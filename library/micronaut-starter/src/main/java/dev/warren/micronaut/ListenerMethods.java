@@ -3,6 +3,7 @@ package dev.warren.micronaut;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerAttributes;
 import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.ListenerTransaction.Signal;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
@@ -16,6 +17,7 @@ import io.micronaut.transaction.TransactionOperations;
 import io.micronaut.transaction.annotation.Transactional;
 import io.micronaut.transaction.support.TransactionUtil;
 import jakarta.inject.Singleton;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 @Singleton
 final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener> {
 
-    private static final Set<Propagation> LEAVING_THE_TRANSACTION =
+    static final Set<Propagation> LEAVING_THE_TRANSACTION =
             Set.of(Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED, Propagation.NEVER);
 
     private static final Logger log = LoggerFactory.getLogger(ListenerMethods.class);
@@ -114,7 +116,12 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         if (!method.hasStereotype(Transactional.class)) {
             List<Class<?>> kept = List.of(method.classValues(JAKARTA, "dontRollbackOn"));
             return new ListenerTransaction(
-                    Optional.empty(), false, failure -> kept.stream().anyMatch(it -> it.isInstance(failure)), () -> {});
+                    Optional.empty(),
+                    Connection.TRANSACTION_NONE,
+                    false,
+                    failure -> kept.stream().anyMatch(it -> it.isInstance(failure)),
+                    () -> {},
+                    failure -> Signal.RETRY);
         }
         if (!context.containsBean(DataSource.class)) {
             return USUAL;

@@ -3,7 +3,9 @@ package dev.warren.micronaut;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
 import dev.warren.messaging.database.Transactions;
+import dev.warren.messaging.handlers.CalledMethods;
 import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.ListenerTransaction.Signal;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionDefinition.Isolation;
 import io.micronaut.transaction.TransactionOperations;
@@ -80,9 +82,11 @@ final class ManagedTransactions {
                 declared.getTimeout().filter(Duration::isPositive));
         return new ListenerTransaction(
                 own.isolation().isEmpty() && own.timeout().isEmpty() ? Optional.empty() : Optional.of(own),
+                own.isolation().map(Isolation::getCode).orElse(Connection.TRANSACTION_NONE),
                 declared.isReadOnly().orElse(false),
                 failure -> declared.getDontRollbackOn().stream().anyMatch(it -> it.isInstance(failure)),
-                () -> {});
+                () -> {},
+                failure -> Signal.RETRY);
     }
 
     private record OwnTransactions(ManagedTransactions all, Optional<Isolation> isolation, Optional<Duration> timeout)
@@ -114,8 +118,7 @@ final class ManagedTransactions {
             events.in(status.getConnection());
             // Micronaut would roll back and return normally, and the event would be acknowledged.
             if (status.isRollbackOnly()) {
-                throw new IllegalStateException("The listener's transaction was marked as rollback-only. "
-                        + "Throw an exception instead, or rethrow the one that a @Transactional method threw");
+                throw CalledMethods.rollbackOnly();
             }
             status.registerSynchronization(new AbortCheck(status));
             return status;

@@ -21,6 +21,7 @@ import io.micronaut.messaging.annotation.MessageBody;
 import io.micronaut.messaging.annotation.MessageHeader;
 import io.micronaut.retry.annotation.Retryable;
 import io.micronaut.transaction.TransactionDefinition.Isolation;
+import io.micronaut.transaction.TransactionDefinition.Propagation;
 import io.micronaut.transaction.annotation.Transactional;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import kotlin.Unit;
@@ -99,6 +101,15 @@ class Features implements WarrenCustomizer {
 
     @Event("feature.swallowed.v1")
     record Swallowed(String id) {}
+
+    @Event("feature.calling.v1")
+    record Calling(String id) {}
+
+    @Event("feature.calling-strictly.v1")
+    record CallingStrictly(String id) {}
+
+    @Event("feature.catching.v1")
+    record Catching(String id) {}
 
     sealed interface Shape {}
 
@@ -233,6 +244,54 @@ class Features implements WarrenCustomizer {
     @Transactional(isolation = Isolation.SERIALIZABLE)
     void on(Isolated event) {
         note(event.id() + " " + show("transaction_isolation"));
+    }
+
+    @Transactional(isolation = Isolation.REPEATABLE_READ)
+    void repeatable(String id) {
+        note(id + " " + show("transaction_isolation"));
+    }
+
+    @Transactional(isolation = Isolation.SERIALIZABLE, propagation = Propagation.REQUIRES_NEW)
+    void separate(String id) {
+        note(id + " " + show("transaction_isolation"));
+    }
+
+    /** Micronaut also intercepts the calls within a bean. */
+    @WarrenListener
+    void on(Calling event) {
+        try {
+            if (event.id().endsWith("separate")) {
+                separate(event.id());
+            } else {
+                repeatable(event.id());
+            }
+        } catch (RuntimeException e) {
+            note("called in vain");
+        }
+    }
+
+    @WarrenListener
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    void on(CallingStrictly event) {
+        repeatable(event.id());
+    }
+
+    @WarrenListener(retries = 0)
+    void on(Catching event) throws Exception {
+        try {
+            inTransaction(() -> {
+                if (event.id().endsWith("sql")) {
+                    texts("select 1 / 0");
+                }
+                throw new IllegalStateException("overdrawn");
+            });
+        } catch (IllegalStateException e) {
+            if (event.id().endsWith("directly")) {
+                warren.publish(new Echoed(event.id()));
+            } else {
+                inTransaction(Executors.callable(() -> warren.publish(new Echoed(event.id()))));
+            }
+        }
     }
 
     @WarrenListener(retries = 0)

@@ -87,6 +87,24 @@ class ListenerFeaturesIT {
     }
 
     @Test
+    void the_isolation_of_a_called_method_is_honoured_or_the_attempt_fails() throws Exception {
+        publish(new Features.Calling("called method"), new Features.Calling("called separate"));
+        publish(new Features.CallingStrictly("called strictly"));
+
+        assertThat(awaitReasons("calling", 1).getFirst())
+                .contains("Features.repeatable needs the isolation level REPEATABLE_READ", "transactional = false");
+        awaitNotes("called", "called separate serializable", "called strictly serializable");
+    }
+
+    @Test
+    void the_dead_letter_of_a_listener_that_catches_a_failure_names_the_remedy() throws Exception {
+        publish(new Features.Catching("caught directly"), new Features.Catching("caught"), new Features.Catching("caught sql"));
+
+        assertThat(awaitReasons("catching", 3)).allMatch(it -> it.contains("transactional = false"));
+        assertThat(notes("caught")).isEmpty();
+    }
+
+    @Test
     void an_event_whose_effect_was_undone_is_recovered() throws Exception {
         publish(new Features.Isolated("recovered"));
         awaitNotes("recovered", "recovered serializable");

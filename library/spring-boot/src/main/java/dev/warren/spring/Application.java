@@ -41,10 +41,8 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         builder.publishes(new DeclaredEvents(beans, environment).published(consumed));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
-        properties
-                .bind("warren.json", ApplicationJson.class)
-                .orElseGet(() -> ApplicationJson.DEFAULT)
-                .applyTo(builder, beans);
+        ApplicationJson.apply(
+                properties.bind("warren.json", ApplicationJson.class).orElse(null), builder, beans);
         beans.getBeanProvider(OpenTelemetry.class).ifUnique(builder::tracing);
         Messaging.SETTINGS.stream()
                 .flatMap(group -> Settings.of(group).stream())

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.Jackson2Codec;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /** The values of {@code warren.json}, which chooses the mapper for events. */
@@ -15,12 +18,15 @@ enum ApplicationJson {
     private static final boolean HAS_JACKSON_3 =
             ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ApplicationJson.class.getClassLoader());
 
-    void applyTo(WarrenBuilder service, BeanFactory beans) {
-        if (this == APPLICATION) {
-            service.checkedCodec(ofApplication(beans));
-        } else if (HAS_JACKSON_3) {
-            service.checkedCodec(new BothJacksonsCodec());
-        }
+    /** @param chosen null if the property is not set */
+    static void apply(@Nullable ApplicationJson chosen, WarrenBuilder service, ListableBeanFactory beans) {
+        CheckedCodec own = chosen == APPLICATION ? ofApplication(beans) : ofWarren();
+        var converter = chosen == DEFAULT ? Optional.<ApplicationConverter>empty() : ApplicationConverter.find(beans);
+        service.checkedCodec(converter.isPresent() ? new ConverterCodec(own, converter.get()) : own);
+    }
+
+    private static CheckedCodec ofWarren() {
+        return HAS_JACKSON_3 ? new BothJacksonsCodec() : new Jackson2Codec(Jackson2Codec.defaultMapper());
     }
 
     /** Prefers Jackson 3, as Spring Boot 4 does if an application has both. */

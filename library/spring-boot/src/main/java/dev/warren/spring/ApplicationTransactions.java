@@ -2,6 +2,7 @@ package dev.warren.spring;
 
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionState;
+import dev.warren.messaging.handlers.CalledMethods;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -96,6 +97,9 @@ final class ApplicationTransactions {
             } finally {
                 handling.remove();
             }
+            if (status.isRollbackOnly()) {
+                throw CalledMethods.rollbackOnly();
+            }
             TransactionSynchronizationManager.registerSynchronization(new AbortCheck());
         });
     }
@@ -103,6 +107,20 @@ final class ApplicationTransactions {
     /** Writes what JPA has deferred in the transaction of {@link #handle}. */
     void flush() {
         handling.get().flush();
+    }
+
+    /** Returns whether the transaction of {@link #handle} can still be committed. */
+    boolean canCommit() {
+        return !handling.get().isRollbackOnly() && inCurrent("handle events", ApplicationTransactions::isIntact);
+    }
+
+    private static boolean isIntact(Connection transaction) {
+        try {
+            TransactionState.requireNotAborted(transaction);
+            return true;
+        } catch (SQLException aborted) {
+            return false;
+        }
     }
 
     /** Runs after the application's before-commit callbacks, which may catch an SQL error as a listener may. */

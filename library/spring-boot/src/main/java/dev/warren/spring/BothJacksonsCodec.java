@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
 import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.function.SingletonSupplier;
@@ -19,45 +21,64 @@ import org.springframework.util.function.SingletonSupplier;
 /** Uses Jackson 3 for the classes that need it, and Jackson 2 for all others so that their messages stay the same. */
 final class BothJacksonsCodec implements CheckedCodec {
 
-    private enum Need {
-        NONE,
-        /** Jackson 2 writes the class correctly, but cannot create it. */
-        READING,
-        ANNOTATIONS
-    }
+    /** @param reader accepts what the writer writes, which stays the same from release to release */
+    private record Choice(CheckedCodec writer, CheckedCodec reader) {}
 
     private final Jackson2Codec two = new Jackson2Codec(Jackson2Codec.defaultMapper());
-    private final Supplier<CheckedCodec> three = SingletonSupplier.of(Jackson3Codec::byDefault)::obtain;
-    private final Map<Type, Need> needs = new ConcurrentHashMap<>();
+    private final Supplier<CheckedCodec> twoWithNames = lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
+    private final Supplier<CheckedCodec> three = lazy(Jackson3Codec::byDefault);
+    private final Supplier<CheckedCodec> threeLikeTwo = lazy(Jackson3Codec::withEnumNames);
+    private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
 
-    private Need need(Type event) {
-        return needs.computeIfAbsent(event, type -> {
-            var shape = new EventClass(type);
-            if (!shape.annotationsOnlyFor(3).isEmpty()) {
-                return Need.ANNOTATIONS;
-            }
-            return shape.annotationsOnlyFor(2).isEmpty()
-                            && shape.parts().stream().anyMatch(this::needsJackson3)
-                    ? Need.READING
-                    : Need.NONE;
-        });
+    private static Supplier<CheckedCodec> lazy(Supplier<CheckedCodec> codec) {
+        return SingletonSupplier.of(codec)::obtain;
+    }
+
+    private Choice choice(Type event) {
+        return choices.computeIfAbsent(event, type -> choose(new EventClass(type)));
+    }
+
+    private Choice choose(EventClass shape) {
+        if (!shape.annotationsOnlyFor(3).isEmpty()) {
+            return new Choice(three.get(), three.get());
+        }
+        List<Class<?>> difficult = shape.parts().stream()
+                .filter(part -> lacksKotlin(part) || !creates(two, part))
+                .filter(part -> creates(three.get(), part))
+                .toList();
+        if (difficult.isEmpty() || !shape.annotationsOnlyFor(2).isEmpty()) {
+            return new Choice(two, two);
+        }
+        if (difficult.stream().allMatch(part -> !lacksKotlin(part) && creates(twoWithNames.get(), part))) {
+            return new Choice(two, twoWithNames.get());
+        }
+        return difficult.stream().anyMatch(BothJacksonsCodec::hasValueClass)
+                ? new Choice(three.get(), three.get())
+                : new Choice(two, threeLikeTwo.get());
+    }
+
+    private static boolean creates(CheckedCodec codec, Class<?> part) {
+        return codec.cannotCreate(part, part).isEmpty();
     }
 
     /** Without its Kotlin module, Jackson 2 can create some Kotlin classes but misses their defaults and Booleans. */
-    private boolean needsJackson3(Class<?> part) {
-        boolean lacksKotlin = KotlinDetector.isKotlinType(part)
+    private boolean lacksKotlin(Class<?> part) {
+        return KotlinDetector.isKotlinType(part)
                 && two.mapper().getRegisteredModuleIds().stream()
                         .noneMatch(it -> it.toString().contains("Kotlin"));
-        return (lacksKotlin || two.cannotCreate(part, part).isPresent())
-                && three.get().cannotCreate(part, part).isEmpty();
+    }
+
+    /** Kotlin appends a hash to the getter of such a property, and Jackson 2 would write it as part of the name. */
+    private static boolean hasValueClass(Class<?> part) {
+        return Stream.of(part.getMethods()).anyMatch(it -> it.getName().matches("get.+-.+"));
     }
 
     private CheckedCodec reader(Type event) {
-        return need(event) == Need.NONE ? two : three.get();
+        return choice(event).reader();
     }
 
     private CheckedCodec writer(Type event) {
-        return need(event) == Need.ANNOTATIONS ? three.get() : two;
+        return choice(event).writer();
     }
 
     @Override
@@ -67,8 +88,25 @@ final class BothJacksonsCodec implements CheckedCodec {
 
     @Override
     public Object read(byte[] json, Type type) throws IOException {
-        Object event = reader(type).read(json, type);
-        return event != null && need(type) == Need.ANNOTATIONS ? orAsWrittenBefore(event, json, type) : event;
+        Choice choice = choice(type);
+        if (choice.reader().equals(two)) {
+            return two.read(json, type);
+        }
+        boolean isWrittenByTwo = choice.writer().equals(two);
+        try {
+            Object event = choice.reader().read(json, type);
+            return event == null || isWrittenByTwo ? event : orAsWrittenBefore(event, json, type);
+        } catch (IOException failure) {
+            if (!isWrittenByTwo && !(failure instanceof MisnamedFieldException)) {
+                throw failure;
+            }
+            // Another publisher, or an earlier release, may have used the other version.
+            try {
+                return (isWrittenByTwo ? three.get() : twoWithNames.get()).read(json, type);
+            } catch (IOException alsoUnreadable) {
+                throw failure;
+            }
+        }
     }
 
     /**

@@ -15,29 +15,43 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reports only the original message of a failure, because the full one can quote personal data. */
-record Jackson3Codec(ObjectMapper mapper) implements CheckedCodec {
+record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements CheckedCodec {
+
+    static CheckedCodec of(Object mapper) {
+        return new Jackson3Codec((ObjectMapper) mapper, new Jackson3Reader((ObjectMapper) mapper));
+    }
 
     static @Nullable CheckedCodec ofApplication(BeanFactory beans) {
         var mapper = beans.getBeanProvider(ObjectMapper.class).getIfAvailable();
-        return mapper == null ? null : new Jackson3Codec(mapper);
+        return mapper == null ? null : of(mapper);
     }
 
     /** Like Warren's default mapper, it keeps offsets and accepts a message from before a field was added. */
     static CheckedCodec byDefault() {
+        return of(defaults().build());
+    }
+
+    /** Reads enum constants as Jackson 2 writes them. */
+    static CheckedCodec withEnumNames() {
+        return of(defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING).build());
+    }
+
+    private static JsonMapper.Builder defaults() {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
                 .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
-        mapper.annotationIntrospector(
-                AnnotationIntrospector.pair(mapper.annotationIntrospector(), new BooleanAliases()));
-        return new Jackson3Codec(mapper.build());
+        return mapper.annotationIntrospector(
+                AnnotationIntrospector.pair(mapper.annotationIntrospector(), new GetterAliases()));
     }
 
     @Override
@@ -52,7 +66,7 @@ record Jackson3Codec(ObjectMapper mapper) implements CheckedCodec {
     @Override
     public Object read(byte[] json, Type type) throws IOException {
         try {
-            return mapper.readValue(json, mapper.constructType(type));
+            return reader.read(json, type);
         } catch (JacksonException e) {
             throw new IOException(e.getOriginalMessage(), e);
         }
@@ -76,7 +90,7 @@ record Jackson3Codec(ObjectMapper mapper) implements CheckedCodec {
     }
 
     /** See {@link EventClass#alias}. */
-    private static final class BooleanAliases extends AnnotationIntrospector {
+    private static final class GetterAliases extends AnnotationIntrospector {
         @Override
         public Version version() {
             return Version.unknownVersion();
@@ -84,11 +98,13 @@ record Jackson3Codec(ObjectMapper mapper) implements CheckedCodec {
 
         @Override
         public @Nullable List<PropertyName> findPropertyAliases(MapperConfig<?> config, Annotated member) {
-            if (!(member instanceof AnnotatedParameter parameter)) {
+            if (!(member instanceof AnnotatedMember property)) {
                 return null;
             }
-            String name = config.getAnnotationIntrospector().findImplicitPropertyName(config, parameter);
-            return EventClass.alias(parameter.getDeclaringClass(), name)
+            String name = property instanceof AnnotatedParameter
+                    ? config.getAnnotationIntrospector().findImplicitPropertyName(config, property)
+                    : property.getName().replaceFirst("^set(?=\\p{Lu}{2})", "");
+            return EventClass.alias(property.getDeclaringClass(), name)
                     .map(it -> List.of(new PropertyName(it)))
                     .orElse(null);
         }

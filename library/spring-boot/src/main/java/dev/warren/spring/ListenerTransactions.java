@@ -3,6 +3,7 @@ package dev.warren.spring;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.handlers.ListenerTransaction;
+import dev.warren.messaging.handlers.ListenerTransaction.Signal;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Collection;
@@ -14,6 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.amqp.AmqpRejectAndDontRequeueException;
+import org.springframework.amqp.ImmediateAcknowledgeAmqpException;
+import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -57,7 +61,7 @@ final class ListenerTransactions {
     ListenerTransaction of(ListenerMethod listener) {
         var attribute = attribute(beans, listener.type(), listener.method());
         if (attribute == null || !listener.options().transactional()) {
-            return ListenerTransaction.usual(transactions::flush);
+            return usual();
         }
         if (!(new Managers().of(attribute, listener.type()) instanceof PlatformTransactionManager manager)
                 || !transactions.isOnDatabase(manager)) {
@@ -78,9 +82,36 @@ final class ListenerTransactions {
                 });
         return new ListenerTransaction(
                 isUsual ? Optional.empty() : Optional.of(own),
+                attribute.getIsolationLevel(),
                 attribute.isReadOnly(),
                 failure -> hasNoRollbackRule(attribute, failure),
-                transactions::flush);
+                transactions::flush,
+                ListenerTransactions::signal);
+    }
+
+    /** Under Spring AMQP, a listener without a transaction keeps what it did before it acknowledged a message. */
+    private ListenerTransaction usual() {
+        return new ListenerTransaction(
+                Optional.empty(),
+                TransactionDefinition.ISOLATION_DEFAULT,
+                false,
+                failure -> signal(failure) == Signal.ACKNOWLEDGE && transactions.canCommit(),
+                transactions::flush,
+                ListenerTransactions::signal);
+    }
+
+    /** As in Spring AMQP, the outermost of these exceptions among the causes decides. */
+    private static Signal signal(Throwable failure) {
+        for (Throwable cause : Failures.causes(failure)) {
+            if (cause instanceof ImmediateAcknowledgeAmqpException) {
+                return Signal.ACKNOWLEDGE;
+            } else if (cause instanceof AmqpRejectAndDontRequeueException) {
+                return Signal.REJECT;
+            } else if (cause instanceof ImmediateRequeueAmqpException) {
+                break;
+            }
+        }
+        return Signal.RETRY;
     }
 
     private ListenerTransaction onAnotherResource(ListenerMethod listener, TransactionAttribute attribute) {
@@ -92,7 +123,7 @@ final class ListenerTransactions {
                 "{} uses the transaction manager of another database. Its changes there are committed before the event"
                         + " is marked as handled, so they can be repeated",
                 listener.name());
-        return ListenerTransaction.usual(transactions::flush);
+        return usual();
     }
 
     private void rehearse(TransactionTemplate outer, TransactionTemplate listener) {

@@ -54,6 +54,11 @@ class WarrenAutoConfiguration {
     }
 
     @Bean
+    static CalledTransactions warrenCalledTransactions(ListableBeanFactory beans) {
+        return new CalledTransactions(beans);
+    }
+
+    @Bean
     WarrenTemplate warrenTemplate(
             ConfigurableListableBeanFactory beans,
             Environment environment,

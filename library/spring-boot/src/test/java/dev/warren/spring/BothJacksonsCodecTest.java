@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClassCheck;
 import dev.warren.messaging.encoding.Jackson2Codec;
@@ -14,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import tools.jackson.databind.annotation.JsonNaming;
+import tools.jackson.databind.json.JsonMapper;
 
 class BothJacksonsCodecTest {
     private final CheckedCodec codec = new BothJacksonsCodec();
@@ -47,6 +49,67 @@ class BothJacksonsCodecTest {
     @Test
     void a_message_that_was_written_without_the_annotations_keeps_its_values() throws IOException {
         assertThat(codec.read(released.write(PAID), Paid.class)).isEqualTo(PAID);
+    }
+
+    enum Cabin {
+        FIRST;
+
+        @Override
+        public String toString() {
+            return "First class";
+        }
+    }
+
+    static final class Ticket {
+        private final String qRCode;
+        private final Cabin cabin;
+
+        public Ticket(String qRCode, Cabin cabin) {
+            this.qRCode = qRCode;
+            this.cabin = cabin;
+        }
+
+        public String getQRCode() {
+            return qRCode;
+        }
+
+        public Cabin getCabin() {
+            return cabin;
+        }
+    }
+
+    record Boarded(List<Ticket> tickets, ZonedDateTime at) {}
+
+    @Test
+    void an_immutable_class_keeps_its_messages_and_its_values() throws IOException {
+        var sent = new Boarded(
+                List.of(new Ticket("q", Cabin.FIRST)), ZonedDateTime.parse("2027-01-01T08:00+09:00[Asia/Tokyo]"));
+
+        assertThat(codec.write(sent)).isEqualTo(released.write(sent));
+        assertThat(codec.read(released.write(sent), Boarded.class))
+                .usingRecursiveComparison()
+                .isEqualTo(sent);
+    }
+
+    @Test
+    void an_immutable_class_still_reads_what_jackson_3_wrote() throws IOException {
+        var sent = new Ticket("q", Cabin.FIRST);
+
+        assertThat(codec.read(new JsonMapper().writeValueAsBytes(sent), Ticket.class))
+                .usingRecursiveComparison()
+                .isEqualTo(sent);
+    }
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Tolerant(long amountCents) {}
+
+    @Test
+    void jackson_3_refuses_a_value_under_another_spelling() {
+        assertThatThrownBy(() -> codec.read("{\"lines\":[{\"Item-Name\":\"pen\"}]}".getBytes(UTF_8), Paid.class))
+                .hasMessageContainingAll("\"Item-Name\"", "\"item_name\" of Line");
+        assertThatThrownBy(() -> codec.read("{\"AMOUNT_CENTS\":1}".getBytes(UTF_8), Tolerant.class))
+                .hasMessageContaining("\"amount_cents\" of Tolerant");
     }
 
     @Test

@@ -69,7 +69,9 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
                 leftAtLostConnection = events.size();
             } else {
                 events.remove();
-                reasons.add(Failure.reasonOf(failure));
+                if (!(failure instanceof AcknowledgeException)) {
+                    reasons.add(Failure.reasonOf(failure));
+                }
             }
         }
         return reasons;

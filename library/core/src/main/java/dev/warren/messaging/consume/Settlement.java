@@ -157,13 +157,15 @@ final class Settlement {
             Optional.ofNullable(properties.getMessageId()).ifPresent(it -> MDC.put("event_id", it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> MDC.put("event_type", it));
             log.warn(
-                    "Message {} failed in {} at attempt {} and {}: {}",
+                    "Message {} failed in {} at attempt {} and {} (trace {}): {}",
                     describe(source.delivery()),
                     source.recipient().label(),
                     copy.attempt(),
                     copy.parked()
                             ? "is not retried until you fix the cause and redrive it. It is parked as a dead letter"
                             : "will be retried",
+                    // A framework's log pattern may show only the context keys of its own tracing.
+                    source.span().getSpanContext().getTraceId(),
                     details);
         } finally {
             MDC.clear();

@@ -14,6 +14,13 @@ public interface CheckedCodec {
 
     Object read(byte[] json, Type type) throws IOException;
 
+    default Object read(ForeignMessage message, Type type) throws IOException {
+        return read(message.body(), type);
+    }
+
+    /** Is told at startup of each class whose consumers do not use Warren. */
+    default void publishesToExistingExchange(Class<?> event) {}
+
     /** Returns the major version of Jackson that converts an event class. */
     int jacksonVersion(Class<?> event);
 

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class EventClass {
     private static final List<String> PLATFORM =
             List.of("java.", "javax.", "kotlin.", "com.fasterxml.", "tools.jackson.");
+
+    /** The start of a name that is in upper case in its getter, unless Jackson restores it. */
+    private static final Pattern GETTER_CAPITALS =
+            Pattern.compile("(?:is(?=\\p{Lu}))?(\\p{Lu}+|\\p{Ll}\\p{Lu}+)");
 
     private final Set<Class<?>> parts = new LinkedHashSet<>();
 
@@ -120,15 +125,20 @@ public final class EventClass {
     }
 
     /**
-     * Returns the other name under which a constructor parameter must be read. Jackson writes the getter of a field
-     * {@code isPaid} as {@code paid}, and would then read it as false.
+     * Returns the other name under which a property must be read. Jackson 2 writes the getters of the fields
+     * {@code isPaid} and {@code eTag} as {@code paid} and {@code etag}, and would then leave both empty.
      */
-    public static Optional<String> alias(Class<?> owner, @Nullable String parameter) {
-        if (parameter == null || owner.isRecord() || !parameter.matches("is\\p{Lu}.*")) {
+    public static Optional<String> alias(Class<?> owner, @Nullable String property) {
+        if (property == null || owner.isRecord()) {
             return Optional.empty();
         }
-        String alias = parameter.substring(2, 3).toLowerCase(Locale.ROOT) + parameter.substring(3);
-        return fields(owner).anyMatch(it -> it.getName().equals(alias)) ? Optional.empty() : Optional.of(alias);
+        var capitals = GETTER_CAPITALS.matcher(property);
+        if (!capitals.lookingAt()) {
+            return Optional.empty();
+        }
+        String alias = capitals.group(1).toLowerCase(Locale.ROOT) + property.substring(capitals.end());
+        boolean isAnotherField = fields(owner).map(Field::getName).toList().containsAll(List.of(property, alias));
+        return isAnotherField ? Optional.empty() : Optional.of(alias);
     }
 
     /**

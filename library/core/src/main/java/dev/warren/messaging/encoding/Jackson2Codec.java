@@ -3,27 +3,28 @@ package dev.warren.messaging.encoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.ser.BeanSerializer;
 import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
@@ -33,12 +34,33 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Converts events with a Jackson 2 mapper. */
+/** Converts events with a Jackson 2 mapper. Thread-safe. */
 @ApiStatus.Internal
-public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
+public final class Jackson2Codec implements CheckedCodec {
+    private final ObjectMapper mapper;
+
+    /** Created at the first message, because the application may configure its mapper until the start. */
+    private volatile @Nullable Jackson2Reader reader;
+
+    public Jackson2Codec(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    public ObjectMapper mapper() {
+        return mapper;
+    }
 
     /** Returns the mapper for events, unless the application supplies one. */
     public static ObjectMapper defaultMapper() {
+        return defaultMapper(NopAnnotationIntrospector.instance);
+    }
+
+    /** Returns the default mapper, which can also create a class by the parameter names of its constructor. */
+    public static ObjectMapper withParameterNames() {
+        return defaultMapper(new ParameterNames());
+    }
+
+    private static ObjectMapper defaultMapper(AnnotationIntrospector names) {
         var mapper = JsonMapper.builder()
                 .findAndAddModules()
                 // A shaded jar may have lost the service files of these two. Jackson ignores a second registration.
@@ -47,9 +69,9 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .build();
-        var standard = mapper.getDeserializationConfig().getAnnotationIntrospector();
+        var reading = mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(names);
         return mapper.setConfig(
-                mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new BooleanAliases(standard)));
+                reading.withAppendedAnnotationIntrospector(new GetterAliases(reading.getAnnotationIntrospector())));
     }
 
     @Override
@@ -59,7 +81,12 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
 
     @Override
     public Object read(byte[] json, Type type) throws IOException {
-        return ZoneIds.read(mapper, json, mapper.constructType(type));
+        Jackson2Reader current = reader;
+        if (current == null) {
+            current = new Jackson2Reader(mapper);
+            reader = current;
+        }
+        return current.read(json, type);
     }
 
     @Override
@@ -137,26 +164,14 @@ public record Jackson2Codec(ObjectMapper mapper) implements CheckedCodec {
         return fields.map(Field::getName).filter(it -> !known.contains(it)).toList();
     }
 
-    /** See {@link EventClass#alias}. */
-    private static final class BooleanAliases extends AnnotationIntrospector {
-        private final AnnotationIntrospector standard;
-
-        BooleanAliases(AnnotationIntrospector standard) {
-            this.standard = standard;
-        }
-
+    private static final class ParameterNames extends NopAnnotationIntrospector {
         @Override
-        public Version version() {
-            return Version.unknownVersion();
-        }
-
-        @Override
-        public @Nullable List<PropertyName> findPropertyAliases(Annotated member) {
-            return member instanceof AnnotatedParameter parameter
-                    ? EventClass.alias(parameter.getDeclaringClass(), standard.findImplicitPropertyName(parameter))
-                            .map(it -> List.of(new PropertyName(it)))
-                            .orElse(null)
-                    : null;
+        public @Nullable String findImplicitPropertyName(AnnotatedMember member) {
+            if (member instanceof AnnotatedParameter it && it.getMember() instanceof Executable creator) {
+                Parameter parameter = creator.getParameters()[it.getIndex()];
+                return parameter.isNamePresent() ? parameter.getName() : null;
+            }
+            return null;
         }
     }
 }

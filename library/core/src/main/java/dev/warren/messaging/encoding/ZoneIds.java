@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
@@ -98,13 +99,15 @@ public final class ZoneIds {
 
     /** Like {@link #read(ObjectMapper, byte[], Class)}, for a generic type. */
     public static Object read(ObjectMapper mapper, byte[] body, JavaType type) throws IOException {
+        return withZones(mapper, mapper.readerFor(type), body).readValue(body);
+    }
+
+    /** Returns the mapper's reader with the zones of this body. */
+    static ObjectReader withZones(ObjectMapper mapper, ObjectReader reader, byte[] body) throws IOException {
         // Few bodies have the property, and searching the bytes is much cheaper than parsing them twice.
-        if (!isEnabled(mapper) || !new String(body, ISO_8859_1).contains(PROPERTY)) {
-            return mapper.readValue(body, type);
-        }
-        return mapper.readerFor(type)
-                .withAttribute(Zones.class, zonesOf(mapper, body))
-                .readValue(body);
+        return isEnabled(mapper) && new String(body, ISO_8859_1).contains(PROPERTY)
+                ? reader.withAttribute(Zones.class, zonesOf(mapper, body))
+                : reader;
     }
 
     private static Zones zonesOf(ObjectMapper mapper, byte[] body) throws IOException {

@@ -15,6 +15,7 @@ import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.encoding.ForeignMessage;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
@@ -287,7 +288,7 @@ public final class EventMessages<E> {
         return new Heard(
                 id,
                 event.getType(),
-                deserialize(event.getType(), data(event)),
+                deserialize(event.getType(), data(event), null),
                 sequence(event),
                 event.getTime() == null ? null : event.getTime().toInstant());
     }
@@ -298,7 +299,7 @@ public final class EventMessages<E> {
         return new Heard(
                 messageId(String.valueOf(properties.getMessageId())),
                 type,
-                deserialize(type, new PlainMessage(properties, body).data()),
+                deserialize(type, new PlainMessage(properties, body).data(), PlainMessages.asSent(properties, body)),
                 1,
                 properties.getTimestamp() == null
                         ? null
@@ -312,9 +313,11 @@ public final class EventMessages<E> {
         }
     }
 
-    private E deserialize(String type, byte[] json) {
+    private Object deserialize(String type, byte[] json, @Nullable ForeignMessage foreign) {
         try {
-            return contract.read().apply(type, json);
+            return foreign != null && contract.read() instanceof ForeignMessage.Reader reader
+                    ? reader.read(type, foreign)
+                    : contract.read().apply(type, json);
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -6,12 +6,16 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.encoding.ContentTypes;
+import dev.warren.messaging.encoding.ForeignMessage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the event type and the id of {@linkplain PlainMessage plain messages}. Both are written into the message's
@@ -28,6 +32,9 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
 
     private static final String QUEUE = "warren-source-queue";
     private static final String ROUTING_KEY = "warren-routing-key";
+    private static final String ORIGINAL_ID = "warren-original-message-id";
+    private static final String ORIGINAL_TYPE = "warren-original-type";
+    private static final Pattern EVENT_NAME = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\.v[0-9]+");
 
     private record Match(String type, Routes.Id id) {}
 
@@ -38,6 +45,27 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
     /** Records the source queue in a delivery, because it may return through the service's queue before it is read. */
     public static Delivery from(String queue, Delivery delivery) {
         return with(delivery, Headers.with(delivery.properties(), QUEUE, queue));
+    }
+
+    /** Undoes {@link #identified}. Returns null unless the message is from a source and has no envelope. */
+    static @Nullable ForeignMessage asSent(BasicProperties properties, byte[] body) {
+        String queue = Headers.text(properties, QUEUE);
+        if (queue == null || ContentTypes.mediaType(properties.getContentType()).equals(ContentTypes.MASS_TRANSIT)) {
+            return null;
+        }
+        String type = Headers.text(properties, ORIGINAL_TYPE);
+        return new ForeignMessage(
+                queue,
+                Objects.requireNonNullElse(Headers.text(properties, ROUTING_KEY), ""),
+                properties
+                        .builder()
+                        .type(type)
+                        .messageId(Headers.text(properties, ORIGINAL_ID))
+                        .build(),
+                body,
+                properties.getAppId() != null
+                        && type != null
+                        && EVENT_NAME.matcher(type).matches());
     }
 
     /** Returns the delivery with its type and id if they can be found. Otherwise {@link #requireIdentified} says why. */
@@ -72,8 +100,8 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
             var headers = new HashMap<>(Headers.of(properties));
             headers.put(IDENTIFIED, true);
             Optional.ofNullable(properties.getMessageId())
-                    .ifPresent(it -> headers.put("warren-original-message-id", it));
-            Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put("warren-original-type", it));
+                    .ifPresent(it -> headers.put(ORIGINAL_ID, it));
+            Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put(ORIGINAL_TYPE, it));
             return properties
                     .builder()
                     .headers(headers)

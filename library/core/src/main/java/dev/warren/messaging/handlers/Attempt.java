@@ -2,6 +2,7 @@ package dev.warren.messaging.handlers;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.FailPoint;
+import dev.warren.messaging.consume.AcknowledgeException;
 import dev.warren.messaging.consume.CommitAndFailException;
 import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.Availability;
@@ -26,9 +27,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One try at handling a message, or a batch of one handler's messages. It belongs to the thread that runs it. */
 final class Attempt {
+    private static final Logger log = LoggerFactory.getLogger(Handlers.class);
 
     /** Carries any {@link Throwable} through a transaction manager, so that it rolls back. */
     private static final class RollbackException extends RuntimeException {
@@ -60,6 +64,7 @@ final class Attempt {
     private boolean connecting;
 
     private boolean connected;
+    private boolean acknowledged;
     private boolean connectionClosed;
     /** Set while a failure would leave the outcome of the commit unknown. */
     boolean committing;
@@ -105,6 +110,24 @@ final class Attempt {
     }
 
     private @Nullable Throwable commit() {
+        Throwable failure = transact();
+        if (!(failure instanceof AcknowledgeException) || tasks.size() > 1) {
+            return failure;
+        }
+        log.warn(
+                "Handler {} acknowledged message {} with {}, and all its changes were rolled back. To keep what it did"
+                        + " before, set transactional = false",
+                tasks.getFirst().handler().name(),
+                tasks.getFirst().event().id(),
+                failure.getMessage());
+        // Duplicate detection, ordering and recovery still need the inbox entry.
+        acknowledged = true;
+        thrown = null;
+        connected = false;
+        return transact();
+    }
+
+    private @Nullable Throwable transact() {
         connecting = true;
         try {
             Transactions own = tasks.getFirst().handler().transactions();
@@ -222,6 +245,10 @@ final class Attempt {
 
     private void call(Task task, Connection transaction, Claim claimed) throws Throwable {
         var invocation = new Invocation(task, transaction, published);
+        if (acknowledged) {
+            task.handler().body().skip(invocation);
+            return;
+        }
         Throwable failure = task.handler().execution().batchSize() > 1
                 ? invoker.intercepted(task, () -> invoker.call(task, invocation))
                 : invoker.call(task, invocation);

@@ -46,6 +46,9 @@ public record HandlerDefinition(
     @FunctionalInterface
     public interface Body {
         void call(Invocation invocation) throws Exception;
+
+        /** Does only what Warren adds to a call, for an event that counts as handled after a rollback. */
+        default void skip(Invocation invocation) throws Exception {}
     }
 
     /**

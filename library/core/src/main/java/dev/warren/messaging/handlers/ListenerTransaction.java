@@ -1,11 +1,14 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.consume.AcknowledgeException;
 import dev.warren.messaging.consume.CommitAndFailException;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.sql.Connection;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -13,16 +16,30 @@ import org.jetbrains.annotations.ApiStatus;
  * What a listener's transaction annotation asks of the transaction that also marks its event as handled.
  *
  * @param transactions starts that transaction; empty if the service's way fits
+ * @param isolation the JDBC level that it starts with, or a lower number for the default
  * @param keepsChanges whether a no-rollback rule matches a failure
  * @param flush writes what the framework has deferred, so that a failure in it counts against this event
+ * @param signal what the framework's own listeners mean by an exception
  */
 @ApiStatus.Internal
 public record ListenerTransaction(
-        Optional<Transactions> transactions, boolean readOnly, Predicate<Throwable> keepsChanges, Runnable flush) {
+        Optional<Transactions> transactions,
+        int isolation,
+        boolean readOnly,
+        Predicate<Throwable> keepsChanges,
+        Runnable flush,
+        Function<Throwable, Signal> signal) {
+
+    public enum Signal {
+        RETRY,
+        REJECT,
+        ACKNOWLEDGE
+    }
 
     /** For a listener without a transaction annotation. */
     public static ListenerTransaction usual(Runnable flush) {
-        return new ListenerTransaction(Optional.empty(), false, failure -> false, flush);
+        return new ListenerTransaction(
+                Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY);
     }
 
     public interface Call {
@@ -30,16 +47,50 @@ public record ListenerTransaction(
     }
 
     public void run(Connection transaction, Call listener) throws Exception {
-        try (var calls = AdvisedCalls.begin(transaction, this)) {
-            if (readOnly) {
-                runReadOnly(transaction, listener);
-            } else {
-                listener.run();
-                flush.run();
+        try (var methods = CalledMethods.begin(transaction, isolation)) {
+            try (var calls = AdvisedCalls.begin(transaction, this)) {
+                if (readOnly) {
+                    runReadOnly(transaction, listener);
+                } else {
+                    listener.run();
+                    flush.run();
+                }
+            } catch (Exception e) {
+                methods.requireHonoured();
+                fail(e, !readOnly && keepsChanges.test(e));
             }
-        } catch (Exception e) {
-            throw !readOnly && keepsChanges.test(e) ? new CommitAndFailException(e) : e;
+            methods.requireHonoured();
         }
+    }
+
+    private void fail(Exception thrown, boolean commits) throws Exception {
+        if (signal.apply(thrown) != Signal.ACKNOWLEDGE) {
+            throw commits ? new CommitAndFailException(rejectedOr(thrown)) : CalledMethods.explained(rejectedOr(thrown));
+        }
+        if (!commits) {
+            throw new AcknowledgeException(thrown);
+        }
+        flush.run();
+    }
+
+    /** Calls a listener that has no transaction. */
+    public void runWithout(Call listener) throws Exception {
+        try {
+            listener.run();
+        } catch (Exception e) {
+            if (signal.apply(e) != Signal.ACKNOWLEDGE) {
+                throw rejectedOr(e);
+            }
+        }
+    }
+
+    private Exception rejectedOr(Exception thrown) {
+        if (signal.apply(thrown) != Signal.REJECT) {
+            return thrown;
+        }
+        var rejection = new NonRetryableException(thrown.toString());
+        rejection.initCause(thrown);
+        return rejection;
     }
 
     /** The inbox entry needs a read-write transaction. PostgreSQL allows writes again when the savepoint ends. */

@@ -3,6 +3,7 @@ package dev.warren.spring.features;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import dev.warren.Event;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
@@ -145,12 +146,22 @@ class Features {
     @Event("feature.added.v1")
     record Added(String id, String item) {}
 
+    /** It is sent with {@code ITEM} instead of {@code item}. */
+    @Event("feature.misspelled.v1")
+    record Misspelled(String id, String item) {
+        @JsonAnyGetter
+        Map<String, String> others() {
+            return Map.of("ITEM", "ink");
+        }
+    }
+
     record Basket(String id, List<String> items) {}
 
     /** Its listener is the participant of a list, of alternatives, of a loop and of a pivot. */
     // spotless:off
     static final SagaDefinition<Basket> BASKET = SagaDefinition.of("basket", Basket.class, Basket::id)
             .updatesOn(Added.class, (it, added) -> new Basket(it.id(), List.of("pen", added.item())))
+            .updatesOn(Misspelled.class, (it, added) -> it)
             .repeat("filling", it -> it.items().isEmpty(), body -> body.sleep("pause", ofMillis(50)))
             .forEach("item", Basket::items, it -> it, s -> pick(s, it -> new Pick(it.data().id(), it.item())))
             .step("box", s -> pick(s, it -> new Pick(it.id(), "ignored")).timeout(ofMillis(300))

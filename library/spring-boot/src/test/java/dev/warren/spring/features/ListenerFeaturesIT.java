@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
@@ -34,12 +36,15 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 import org.springframework.context.annotation.Scope;
+import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -59,7 +64,8 @@ class ListenerFeaturesIT {
 
     @SpringBootApplication
     @EnableResilientMethods
-    @Import({Features.class, Features.Derived.class})
+    @EnableJpaRepositories(considerNestedRepositories = true)
+    @Import({Features.class, Features.Derived.class, Callers.class, Callers.Ledger.class})
     static class Application {
         @Bean
         @Primary
@@ -161,6 +167,61 @@ class ListenerFeaturesIT {
         publish(new Features.Isolated("isolated"));
 
         awaitNotes("isolated", "isolated serializable");
+    }
+
+    @Test
+    void the_isolation_of_a_called_method_is_honoured_or_the_attempt_fails() {
+        Stream.of("usual", "separate", "method", "template", "repository")
+                .forEach(it -> publish(new Callers.Calling("called " + it)));
+        publish(new Callers.CallingStrictly("called strictly"));
+
+        assertThat(awaitReasons("calling", 3))
+                .allMatch(it -> it.contains("transactional = false"))
+                .anyMatch(it -> it.contains("Ledger.repeatable needs the isolation level REPEATABLE_READ"))
+                .anyMatch(it -> it.contains("Counters.count needs"))
+                .anyMatch(it -> it.matches(".*TransactionTemplate.*SERIALIZABLE.*"));
+        awaitNotes(
+                "called",
+                "called usual read committed",
+                "called separate serializable",
+                "called strictly serializable");
+    }
+
+    @Test
+    void the_dead_letter_of_a_listener_that_catches_a_failure_names_the_remedy() {
+        publish(new Callers.Catching("caught refusal"), new Callers.Catching("caught sql"));
+
+        assertThat(awaitReasons("catching", 2))
+                .allMatch(it -> it.contains("transactional = false"))
+                .anyMatch(it -> it.contains("noRollbackFor"))
+                .anyMatch(it -> it.contains("22012"));
+        assertThat(notes("caught")).isEmpty();
+    }
+
+    @Test
+    void the_exceptions_of_spring_amqp_reject_or_acknowledge_at_the_first_call() throws Exception {
+        Stream.of("rejected", "acknowledged", "acknowledged by the service")
+                .forEach(it -> publish(new Callers.Signalling("signal " + it)));
+        publish(new Callers.SignallingOutside("outside rejected"), new Callers.SignallingOutside("outside acknowledged"));
+        publish(new Callers.SignallingInOrder("a", "signal acknowledged first"), new Callers.SignallingInOrder("a", "signal second"));
+
+        awaitNotes("signal", "signal acknowledged read committed", "signal second read committed");
+        warren.warren().awaitIdle(Await.LIMIT);
+        assertThat(awaitReasons("signalling", 1).getFirst()).contains("malformed");
+        assertThat(awaitReasons("signalling-outside", 1).getFirst()).contains("malformed");
+        assertThat(parked("signalling-in-order")).isEmpty();
+        assertThat(Callers.CALLS).filteredOn(it -> !it.endsWith("first")).hasSize(5).doesNotHaveDuplicates();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_misspelled_event_is_parked_and_logged_with_its_trace_id(CapturedOutput log) throws SQLException {
+        publish(new Features.Misspelled("traced", null));
+
+        assertThat(awaitReasons("misspelled", 1).getFirst()).as("a saga's event").contains("\"ITEM\" is unknown");
+        String trace = String.valueOf(parked("misspelled").getFirst().properties().getHeaders().get("traceparent"));
+        await().untilAsserted(() -> assertThat(log.getAll().lines())
+                .anyMatch(it -> it.contains("feature.misspelled.v1") && it.contains(trace.split("-")[1])));
     }
 
     @Test

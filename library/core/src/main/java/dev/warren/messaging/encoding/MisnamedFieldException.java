@@ -1,0 +1,19 @@
+package dev.warren.messaging.encoding;
+
+import com.fasterxml.jackson.databind.JsonMappingException;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A value would be lost, because its name is spelled differently. The message becomes a dead letter. */
+@ApiStatus.Internal
+public final class MisnamedFieldException extends JsonMappingException {
+
+    MisnamedFieldException(Class<?> owner, String unknown, String expected) {
+        super(
+                null,
+                ("the field \"%s\" is unknown, and \"%s\" of %s would stay empty. Add @JsonAlias(\"%1$s\") to it, or set a"
+                                + " mapper with that naming, with warren.json=application in Spring Boot or with the"
+                                + " builder's json(…)")
+                        .formatted(unknown, expected, owner.getSimpleName()));
+        prependPath(owner, unknown);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.warren.micronaut;
+
+import dev.warren.messaging.handlers.CalledMethods;
+import io.micronaut.aop.MethodInterceptor;
+import io.micronaut.aop.MethodInvocationContext;
+import io.micronaut.context.BeanContext;
+import io.micronaut.core.annotation.AnnotationMetadata;
+import io.micronaut.transaction.TransactionDefinition.Isolation;
+import io.micronaut.transaction.TransactionDefinition.Propagation;
+import io.micronaut.transaction.TransactionOperations;
+import io.micronaut.transaction.TransactionOperationsRegistry;
+import io.micronaut.transaction.annotation.Transactional;
+import java.sql.Connection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reports a method's isolation level to {@link CalledMethods}, because Micronaut ignores it in an open transaction. */
+record CalledTransaction(BeanContext beans, int isolation) implements MethodInterceptor<Object, Object> {
+
+    /** Returns empty if the method can lose nothing by joining a listener's transaction. */
+    static Optional<CalledTransaction> of(BeanContext beans, AnnotationMetadata method) {
+        var propagation = method.enumValue(Transactional.class, "propagation", Propagation.class)
+                .orElse(Propagation.REQUIRED);
+        return method.enumValue(Transactional.class, "isolation", Isolation.class)
+                .map(Isolation::getCode)
+                .filter(it -> CalledMethods.isStrict(it) && !ListenerMethods.LEAVING_THE_TRANSACTION.contains(propagation))
+                .map(it -> new CalledTransaction(beans, it));
+    }
+
+    @Override
+    public @Nullable Object intercept(MethodInvocationContext<Object, Object> call) {
+        CalledMethods.requireIsolation(
+                isolation,
+                call.getDeclaringType().getSimpleName() + "." + call.getMethodName(),
+                transaction -> joins(call, transaction));
+        return call.proceed();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    private boolean joins(AnnotationMetadata method, Connection transaction) {
+        TransactionOperations<?> manager = beans.getBean(TransactionOperationsRegistry.class)
+                .provideSynchronous(
+                        TransactionOperations.class,
+                        method.stringValue(Transactional.class).orElse(null));
+        return manager.findTransactionStatus()
+                .filter(status -> status.getConnection() == transaction)
+                .isPresent();
+    }
+}

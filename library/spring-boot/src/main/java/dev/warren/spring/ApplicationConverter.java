@@ -1,0 +1,124 @@
+package dev.warren.spring;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.Jackson2Codec;
+import dev.warren.messaging.encoding.MisnamedFieldException;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.amqp.core.MessageProperties;
+import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFactory;
+import org.springframework.amqp.support.converter.MessageConverter;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/** The converter with which Spring AMQP would read the application's messages. Thread-safe. */
+final class ApplicationConverter {
+    private static final Logger log = LoggerFactory.getLogger(ApplicationConverter.class);
+    private static final String DEFAULT_FACTORY = "rabbitListenerContainerFactory";
+
+    private final @Nullable MessageConverter converter;
+    private final @Nullable CheckedCodec mapper;
+    private final int candidates;
+    private final Set<String> reportedQueues = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> toCompare = ConcurrentHashMap.newKeySet();
+
+    private ApplicationConverter(@Nullable MessageConverter converter, int candidates) {
+        this.converter = converter;
+        this.mapper = converter == null ? null : mapperOf(converter);
+        this.candidates = candidates;
+    }
+
+    /** Prefers the converter of the default container factory. Returns empty if the application has none at all. */
+    static Optional<ApplicationConverter> find(ListableBeanFactory beans) {
+        var all = new LinkedHashSet<MessageConverter>();
+        MessageConverter usual = null;
+        for (String name : beans.getBeanNamesForType(AbstractRabbitListenerContainerFactory.class)) {
+            // The factory has no getter for it.
+            if (field(beans.getBean(name), "messageConverter") instanceof MessageConverter it) {
+                all.add(it);
+                usual = name.equals(DEFAULT_FACTORY) ? it : usual;
+            }
+        }
+        if (all.isEmpty()) {
+            beans.getBeanProvider(MessageConverter.class).forEach(all::add);
+        }
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size()));
+    }
+
+    /** Only Spring's own JSON converters are known to give the body to their mapper as it is. */
+    private static @Nullable CheckedCodec mapperOf(MessageConverter converter) {
+        if (!converter.getClass().getName().matches("org\\.springframework\\.amqp\\..*JsonMessageConverter")) {
+            return null;
+        }
+        Object mapper = Objects.requireNonNull(field(converter, "objectMapper"));
+        return mapper instanceof ObjectMapper two ? new Jackson2Codec(two) : Jackson3Codec.of(mapper);
+    }
+
+    private static @Nullable Object field(Object owner, String name) {
+        return new DirectFieldAccessor(owner).getPropertyValue(name);
+    }
+
+    /** Returns null if there are several converters and none is the default. */
+    @Nullable
+    MessageConverter forQueue(String queue) {
+        if (candidates > 1 && reportedQueues.add(queue)) {
+            log.warn(
+                    "The application has {} message converters, and the queue {} is read with {}. If another one is"
+                            + " right, pass its mapper to json(…) in a WarrenCustomizer, or set warren.json=default",
+                    candidates,
+                    queue,
+                    converter == null ? "Warren's mapper" : "that of " + DEFAULT_FACTORY);
+        }
+        return converter;
+    }
+
+    /** Makes {@link #compareOnce} check the first event of this class. */
+    void compareFirst(Class<?> event) {
+        toCompare.add(event);
+    }
+
+    /** Only warns, because the consumers may already expect Warren's JSON. */
+    void compareOnce(Object event, byte[] json) {
+        if (converter != null && toCompare.remove(event.getClass()) && !writesTheSame(converter, event, json)) {
+            log.warn(
+                    "{} is sent to an existing exchange in another form than the application's MessageConverter"
+                            + " gives it, so its consumers may misread it. To keep that form, set warren.json=application,"
+                            + " or pass the converter's mapper to json(…) in a WarrenCustomizer",
+                    event.getClass().getName());
+        }
+    }
+
+    private static boolean writesTheSame(MessageConverter converter, Object event, byte[] json) {
+        var trees = new ObjectMapper();
+        try {
+            byte[] converted = converter.toMessage(event, new MessageProperties()).getBody();
+            return trees.readTree(converted).equals(trees.readTree(json));
+        } catch (IOException | RuntimeException noJson) {
+            return false;
+        }
+    }
+
+    /** Reads the body again, because a converter does not report the fields that it skips. */
+    void requireNoMisnamedField(byte[] body, Type type) throws MisnamedFieldException {
+        try {
+            if (mapper != null) {
+                var unused = mapper.read(body, type);
+            }
+        } catch (MisnamedFieldException e) {
+            throw e;
+        } catch (IOException e) {
+            log.debug("The converter has read a {} with another charset or class than its mapper would use", type);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.warren.spring;
+
+import dev.warren.messaging.handlers.CalledMethods;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Reports the isolation level of each transaction that application code asks for to {@link CalledMethods}. Spring
+ * ignores it in a transaction that is already open, and its own check for that would apply to the whole application.
+ */
+final class CalledTransactions implements BeanPostProcessor, SmartInitializingSingleton {
+    private static final Logger log = LoggerFactory.getLogger(CalledTransactions.class);
+
+    private final ListableBeanFactory beans;
+
+    CalledTransactions(ListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        beans.getBeanProvider(TransactionAspectSupport.class).forEach(CalledTransactions::observe);
+    }
+
+    /** A Spring Data repository has its own interceptor, which is no bean. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Advised proxy) {
+            for (Advisor advisor : proxy.getAdvisors()) {
+                if (advisor.getAdvice() instanceof TransactionAspectSupport interceptor) {
+                    observe(interceptor);
+                }
+            }
+        }
+        Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+        observeTemplate(target, name);
+        try {
+            ReflectionUtils.doWithFields(
+                    target.getClass(),
+                    field -> {
+                        ReflectionUtils.makeAccessible(field);
+                        observeTemplate(field.get(target), name);
+                    },
+                    field -> TransactionOperations.class.isAssignableFrom(field.getType()));
+        } catch (IllegalStateException e) {
+            log.debug("The fields of the bean {} cannot be read, so its transaction templates are not checked", name, e);
+        }
+        return bean;
+    }
+
+    private static void observe(TransactionAspectSupport interceptor) {
+        TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
+        if (source != null && !(source instanceof CheckedSource)) {
+            interceptor.setTransactionAttributeSource(new CheckedSource(source, interceptor));
+        }
+    }
+
+    private static void observeTemplate(@Nullable Object candidate, String bean) {
+        if (candidate instanceof TransactionTemplate template && CalledMethods.isStrict(template.getIsolationLevel())) {
+            PlatformTransactionManager manager = template.getTransactionManager();
+            if (manager != null && !(manager instanceof CheckedManager)) {
+                template.setTransactionManager(new CheckedManager(manager, "The TransactionTemplate of " + bean));
+            }
+        }
+    }
+
+    private static void check(TransactionDefinition definition, String caller, Supplier<@Nullable Object> manager) {
+        boolean mayJoin = switch (definition.getPropagationBehavior()) {
+            case TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+                    TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
+                    TransactionDefinition.PROPAGATION_NEVER -> false;
+            default -> true;
+        };
+        if (mayJoin) {
+            CalledMethods.requireIsolation(definition.getIsolationLevel(), caller, it -> isCurrent(it, manager.get()));
+        }
+    }
+
+    /** A manager that does not name its data source, such as one for JTA, is taken to include all of them. */
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    private static boolean isCurrent(Connection transaction, @Nullable Object manager) {
+        if (!(manager instanceof PlatformTransactionManager)) {
+            return false;
+        }
+        var properties = new BeanWrapperImpl(manager);
+        Object database = properties.isReadableProperty("dataSource") ? properties.getPropertyValue("dataSource") : null;
+        Stream<?> resources = database == null
+                ? TransactionSynchronizationManager.getResourceMap().values().stream()
+                : Stream.ofNullable(TransactionSynchronizationManager.getResource(database));
+        return resources.anyMatch(it -> it instanceof ConnectionHolder holder
+                && holder.getConnectionHandle() != null
+                && holder.getConnection() == transaction);
+    }
+
+    /** The interceptor asks its source before each call. */
+    private record CheckedSource(TransactionAttributeSource source, TransactionAspectSupport interceptor)
+            implements TransactionAttributeSource {
+        @Override
+        public boolean isCandidateClass(Class<?> type) {
+            return source.isCandidateClass(type);
+        }
+
+        /** A pointcut asks this, and calls nothing. */
+        @Override
+        public boolean hasTransactionAttribute(Method method, @Nullable Class<?> type) {
+            return source.hasTransactionAttribute(method, type);
+        }
+
+        @Override
+        public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> type) {
+            TransactionAttribute attribute = source.getTransactionAttribute(method, type);
+            if (attribute != null && CalledMethods.isStrict(attribute.getIsolationLevel())) {
+                String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+                check(attribute, name, () -> manager(attribute, type));
+            }
+            return attribute;
+        }
+
+        private @Nullable Object manager(TransactionAttribute attribute, @Nullable Class<?> type) {
+            Method choice = Objects.requireNonNull(ReflectionUtils.findMethod(
+                    TransactionAspectSupport.class,
+                    "determineTransactionManager",
+                    TransactionAttribute.class,
+                    Class.class));
+            ReflectionUtils.makeAccessible(choice);
+            return ReflectionUtils.invokeMethod(choice, interceptor, attribute, type);
+        }
+    }
+
+    private record CheckedManager(PlatformTransactionManager manager, String caller)
+            implements PlatformTransactionManager {
+        @Override
+        public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
+            if (definition != null && CalledMethods.isStrict(definition.getIsolationLevel())) {
+                check(definition, caller, () -> manager);
+            }
+            return manager.getTransaction(definition);
+        }
+
+        @Override
+        public void commit(TransactionStatus status) {
+            manager.commit(status);
+        }
+
+        @Override
+        public void rollback(TransactionStatus status) {
+            manager.rollback(status);
+        }
+    }
+}
