@@ -63,7 +63,7 @@ public final class EventMessages<E> {
     public EventMessages(Participant participant, Contract<E> contract, String encoding) {
         this.participant = participant;
         this.contract = contract;
-        this.source = "/" + participant.name();
+        this.source = SourceUris.quoted("/" + participant.name());
         this.plain = new PlainMessages(participant.routes(), contract.aliases());
         this.encoding = Encodings.named(encoding).orElse(null);
         if (this.encoding != null) {

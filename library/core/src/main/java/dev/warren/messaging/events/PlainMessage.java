@@ -78,9 +78,7 @@ final class PlainMessage {
             case Routes.Id.MessageId() ->
                 required(
                         type,
-                        properties.getMessageId() == null && isEnvelope()
-                                ? tree().path("messageId").textValue()
-                                : properties.getMessageId(),
+                        messageId(),
                         Headers.of(properties).containsKey(EventMessages.UNREADABLE_ID)
                                 ? "message_id property in valid UTF-8"
                                 : "message_id property");
@@ -92,6 +90,17 @@ final class PlainMessage {
             }
             case Routes.Id.None() -> UUID.randomUUID();
         };
+    }
+
+    boolean hasMessageId() {
+        String id = messageId();
+        return id != null && !id.isBlank();
+    }
+
+    private @Nullable String messageId() {
+        return properties.getMessageId() == null && isEnvelope()
+                ? tree().path("messageId").textValue()
+                : properties.getMessageId();
     }
 
     private static UUID required(String type, @Nullable Object value, String place) {

@@ -8,10 +8,12 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.ForeignMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -36,7 +38,8 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
     private static final String ORIGINAL_TYPE = "warren-original-type";
     private static final Pattern EVENT_NAME = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\.v[0-9]+");
 
-    private record Match(String type, Routes.Id id) {}
+    /** @param scope within which the id is unique */
+    private record Match(String type, String scope, Routes.Id id) {}
 
     public static boolean isIdentified(BasicProperties properties) {
         return Headers.of(properties).containsKey(IDENTIFIED);
@@ -106,7 +109,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     .builder()
                     .headers(headers)
                     .type(match.type())
-                    .messageId(message.id(match.type(), match.id()).toString())
+                    .messageId(message.id(match.scope(), match.id()).toString())
                     .build();
         });
     }
@@ -120,7 +123,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     : Stream.concat(message.types().stream(), Stream.of(routingKey))
                             .flatMap(name -> Stream.ofNullable(aliases.get(name)))
                             .findFirst()
-                            .map(type -> new Match(type, new Routes.Id.MessageId()));
+                            .map(type -> new Match(type, type, new Routes.Id.MessageId()));
         }
         var source = routes.sources().stream()
                 .filter(it -> it.queue().equals(queue) && message.matches(it.selector(), routingKey))
@@ -130,7 +133,16 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     "no event is declared for a message from queue %s with routing key \"%s\" and types %s. Declare one with consumes(…)"
                             .formatted(queue, routingKey, message.types()));
         }
-        return source.map(it -> new Match(it.type(), it.id()));
+        return source.map(it -> routes.reserved().containsKey(queue)
+                ? inReservedQueue(it, message)
+                : new Match(it.type(), it.type(), it.id()));
+    }
+
+    /** As under Spring AMQP, a message needs no id, and one that is routed to two queues is handled twice. */
+    private static Match inReservedQueue(Routes.Source source, PlainMessage message) {
+        String scope = source.type() + ":" + UUID.nameUUIDFromBytes(source.queue().getBytes(StandardCharsets.UTF_8));
+        boolean lacksId = source.id() instanceof Routes.Id.MessageId && !message.hasMessageId();
+        return new Match(source.type(), scope, lacksId ? new Routes.Id.None() : source.id());
     }
 
     private static Delivery with(Delivery delivery, BasicProperties properties) {

@@ -125,7 +125,9 @@ final class ReceivedEvents {
                 // Both are of one length.
                 String name = header.substring(PREFIX.length());
                 if (!name.equals(VERSION)) {
-                    builder.withContextAttribute(name, String.valueOf(Headers.text(value)));
+                    String text = String.valueOf(Headers.text(value));
+                    // Earlier releases sent the name of a service unquoted.
+                    builder.withContextAttribute(name, name.equals("source") && text.contains(" ") ? SourceUris.quoted(text) : text);
                 }
             }
         });
