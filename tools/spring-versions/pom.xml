@@ -28,6 +28,9 @@
         <boot.liquibase>spring-boot-starter-liquibase</boot.liquibase>
         <boot.liquibase.version>${boot.version}</boot.liquibase.version>
 
+        <!-- The differential test runs on one version for each major version of Jackson, whose modules clear this. -->
+        <tests.left-out>**/DifferentialTest*</tests.left-out>
+
         <example>${project.basedir}/../../../examples/spring-boot</example>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <maven.compiler.release>21</maven.compiler.release>
@@ -140,6 +143,7 @@
                             <configuration>
                                 <excludes>
                                     <exclude>**/BesideOtherStartersTest*</exclude>
+                                    <exclude>${tests.left-out}</exclude>
                                 </excludes>
                             </configuration>
                         </execution>

@@ -20,7 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Handlers, sagas and deciders all read their events through the contract. */
 class MisnamedFieldsTest {
     @Event("depot.loaded.v1")
-    record Loaded(String truckId, @JsonAlias("mass") int grossWeight, Driver driver, List<Pallet> pallets, Map<String, Pallet> byDock) {}
+    record Loaded(
+            String truckId,
+            @JsonAlias("mass") int grossWeight,
+            Driver driver,
+            List<Pallet> pallets,
+            Map<String, Pallet> byDock) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Pallet(int boxCount) {}
@@ -30,7 +35,10 @@ class MisnamedFieldsTest {
     }
 
     private static Object read(WarrenBuilder service, String json) {
-        return service.publishes(Loaded.class).contract().read().apply("depot.loaded.v1", json.replace('\'', '"').getBytes(UTF_8));
+        return service.publishes(Loaded.class)
+                .contract()
+                .read()
+                .apply("depot.loaded.v1", json.replace('\'', '"').getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -48,14 +56,15 @@ class MisnamedFieldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "{}",
-        "{'truckId':'t','trailerId':{'truck_id':'u'},'pallets':[{'colour':{'box_count':1}}]}",
-        "{'truck_id':'t','truckId':'t'}",
-        "{'gross_weight':9,'mass':9}",
-        "{'truck_id':null}",
-        "{'byDock':{'truck_id':{}}}"
-    })
+    @ValueSource(
+            strings = {
+                "{}",
+                "{'truckId':'t','trailerId':{'truck_id':'u'},'pallets':[{'colour':{'box_count':1}}]}",
+                "{'truck_id':'t','truckId':'t'}",
+                "{'gross_weight':9,'mass':9}",
+                "{'truck_id':null}",
+                "{'byDock':{'truck_id':{}}}"
+            })
     void fields_may_be_added_omitted_or_sent_in_both_spellings(String json) {
         assertThat(read(Warren.service("depot"), json)).isInstanceOf(Loaded.class);
     }
@@ -112,7 +121,8 @@ class MisnamedFieldsTest {
         var contract = Warren.service("depot").publishes(Scanned.class).contract();
         Scanned sent = new Scanned.Builder().qCode("q7").isSealed(true).build();
 
-        Object received = contract.read().apply("depot.scanned.v1", contract.write().apply("depot.scanned.v1", sent));
+        Object received =
+                contract.read().apply("depot.scanned.v1", contract.write().apply("depot.scanned.v1", sent));
 
         assertThat(received).usingRecursiveComparison().isEqualTo(sent);
     }

@@ -23,7 +23,8 @@ record CalledTransaction(BeanContext beans, int isolation) implements MethodInte
                 .orElse(Propagation.REQUIRED);
         return method.enumValue(Transactional.class, "isolation", Isolation.class)
                 .map(Isolation::getCode)
-                .filter(it -> CalledMethods.isStrict(it) && !ListenerMethods.LEAVING_THE_TRANSACTION.contains(propagation))
+                .filter(it ->
+                        CalledMethods.isStrict(it) && !ListenerMethods.LEAVING_THE_TRANSACTION.contains(propagation))
                 .map(it -> new CalledTransaction(beans, it));
     }
 

@@ -39,7 +39,8 @@ final class ListenerAdvice implements BeanCreatedEventListener<InterceptorRegist
                 Executable<T, ?> method,
                 Collection<BeanRegistration<Interceptor<T, ?>>> candidates,
                 InterceptorKind kind) {
-            var chain = new ArrayList<Interceptor<?, ?>>(List.of(registry.resolveInterceptors(method, candidates, kind)));
+            var chain =
+                    new ArrayList<Interceptor<?, ?>>(List.of(registry.resolveInterceptors(method, candidates, kind)));
             if (kind == InterceptorKind.AROUND
                     && method.getAnnotationMetadata().hasStereotype(WarrenListener.class)
                     && !chain.stream().allMatch(TransactionalInterceptor.class::isInstance)) {

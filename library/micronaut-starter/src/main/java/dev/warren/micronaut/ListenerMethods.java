@@ -164,7 +164,9 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                         period -> duration("The period of rateLimit", period).orElseThrow()),
                 new ListenerAttributes.Queues(
                         List.of(annotation.queues()),
-                        Stream.of(annotation.queues()).map(context::resolveRequiredPlaceholders).toList(),
+                        Stream.of(annotation.queues())
+                                .map(context::resolveRequiredPlaceholders)
+                                .toList(),
                         Map.of()));
     }
 

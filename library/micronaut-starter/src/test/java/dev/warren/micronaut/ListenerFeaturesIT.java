@@ -98,7 +98,10 @@ class ListenerFeaturesIT {
 
     @Test
     void the_dead_letter_of_a_listener_that_catches_a_failure_names_the_remedy() throws Exception {
-        publish(new Features.Catching("caught directly"), new Features.Catching("caught"), new Features.Catching("caught sql"));
+        publish(
+                new Features.Catching("caught directly"),
+                new Features.Catching("caught"),
+                new Features.Catching("caught sql"));
 
         assertThat(awaitReasons("catching", 3)).allMatch(it -> it.contains("transactional = false"));
         assertThat(notes("caught")).isEmpty();

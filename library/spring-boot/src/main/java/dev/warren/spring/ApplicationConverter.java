@@ -102,7 +102,8 @@ final class ApplicationConverter {
     private static boolean writesTheSame(MessageConverter converter, Object event, byte[] json) {
         var trees = new ObjectMapper();
         try {
-            byte[] converted = converter.toMessage(event, new MessageProperties()).getBody();
+            byte[] converted =
+                    converter.toMessage(event, new MessageProperties()).getBody();
             return trees.readTree(converted).equals(trees.readTree(json));
         } catch (IOException | RuntimeException noJson) {
             return false;

@@ -25,7 +25,8 @@ final class BothJacksonsCodec implements CheckedCodec {
     private record Choice(CheckedCodec writer, CheckedCodec reader) {}
 
     private final Jackson2Codec two = new Jackson2Codec(Jackson2Codec.defaultMapper());
-    private final Supplier<CheckedCodec> twoWithNames = lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
+    private final Supplier<CheckedCodec> twoWithNames =
+            lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
     private final Supplier<CheckedCodec> three = lazy(Jackson3Codec::byDefault);
     private final Supplier<CheckedCodec> threeLikeTwo = lazy(Jackson3Codec::withEnumNames);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();

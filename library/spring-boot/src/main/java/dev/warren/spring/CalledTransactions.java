@@ -67,7 +67,8 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
                     },
                     field -> TransactionOperations.class.isAssignableFrom(field.getType()));
         } catch (IllegalStateException e) {
-            log.debug("The fields of the bean {} cannot be read, so its transaction templates are not checked", name, e);
+            log.debug(
+                    "The fields of the bean {} cannot be read, so its transaction templates are not checked", name, e);
         }
         return bean;
     }
@@ -107,7 +108,8 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
             return false;
         }
         var properties = new BeanWrapperImpl(manager);
-        Object database = properties.isReadableProperty("dataSource") ? properties.getPropertyValue("dataSource") : null;
+        Object database =
+                properties.isReadableProperty("dataSource") ? properties.getPropertyValue("dataSource") : null;
         Stream<?> resources = database == null
                 ? TransactionSynchronizationManager.getResourceMap().values().stream()
                 : Stream.ofNullable(TransactionSynchronizationManager.getResource(database));

@@ -67,13 +67,18 @@ final class Jackson3Reader {
 
         @Override
         public boolean handleUnknownProperty(
-                DeserializationContext context, JsonParser parser, ValueDeserializer<?> reader, Object bean, String name) {
+                DeserializationContext context,
+                JsonParser parser,
+                ValueDeserializer<?> reader,
+                Object bean,
+                String name) {
             if (!(reader instanceof BeanDeserializerBase owner)) {
                 return false;
             }
             owner.properties().forEachRemaining(known -> {
                 if (MisnamedFields.areAlike(name, known.getName())) {
-                    var aliases = known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
+                    var aliases =
+                            known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
                     misnamed.add(owner.handledType(), name, known.getName(), aliases.toList());
                 }
             });

@@ -32,9 +32,10 @@ class WarrenAutoConfiguration {
         }
         if (has(beans, ReactiveTransactionManager.class)
                 && !(has(beans, DataSource.class) && has(beans, PlatformTransactionManager.class))) {
-            throw new IllegalStateException("Warren does not support R2DBC or other reactive transactions: it stores events"
-                    + " in the application's JDBC transaction. Define a DataSource and a JdbcTransactionManager bean, and"
-                    + " publish events in that manager's transactions");
+            throw new IllegalStateException(
+                    "Warren does not support R2DBC or other reactive transactions: it stores events"
+                            + " in the application's JDBC transaction. Define a DataSource and a JdbcTransactionManager bean, and"
+                            + " publish events in that manager's transactions");
         }
     }
 

@@ -18,6 +18,7 @@ import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,6 +32,7 @@ class ConverterCodecTest {
     private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     private final MessageConverter kebab = new JacksonJsonMessageConverter(JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build());
 
     private WarrenBuilder service(ApplicationJson setting) {
@@ -40,8 +42,10 @@ class ConverterCodecTest {
     }
 
     private Object read(ApplicationJson setting, String body) {
-        var properties = new BasicProperties.Builder().contentType("application/json").build();
-        var message = new ForeignMessage("readings", "", properties, body.replace('\'', '"').getBytes(UTF_8), false);
+        var properties =
+                new BasicProperties.Builder().contentType("application/json").build();
+        var message = new ForeignMessage(
+                "readings", "", properties, body.replace('\'', '"').getBytes(UTF_8), false);
         return ((ForeignMessage.Reader) service(setting).contract().read()).read(TYPE, message);
     }
 

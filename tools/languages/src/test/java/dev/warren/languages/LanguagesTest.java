@@ -28,6 +28,8 @@ class LanguagesTest {
         List<Object> events = List.of(
                 new Booked("b", true, 3, null),
                 new Defaulted("d", true),
+                new Boarded("e", "E-1", Cabin.FIRST),
+                KotlinListenersKt.seated(),
                 new Awaited("a", false),
                 new LombokListeners.Valued("v", true),
                 new LombokListeners.Single("s"),

@@ -13,6 +13,23 @@ data class Booked(val id: String, val isPaid: Boolean, val seats: Int = 1, val n
 @Event("lang.defaulted.v1")
 data class Defaulted(val id: String = "", val isPaid: Boolean = false)
 
+enum class Cabin {
+    FIRST;
+
+    override fun toString() = "First class"
+}
+
+@JvmInline
+value class Seat(val label: String)
+
+@Event("lang.boarded.v1")
+data class Boarded(val id: String, val eTicket: String?, val cabin: Cabin)
+
+@Event("lang.seated.v1")
+data class Seated(val id: String, val seat: Seat?)
+
+fun seated() = Seated("s", Seat("1A"))
+
 @Event("lang.awaited.v1")
 data class Awaited(val id: String, val fails: Boolean)
 
@@ -27,6 +44,16 @@ open class KotlinListeners(private val database: JdbcTemplate) {
     @WarrenListener
     open fun on(defaulted: Defaulted) {
         note(defaulted)
+    }
+
+    @WarrenListener
+    open fun on(boarded: Boarded) {
+        note(boarded)
+    }
+
+    @WarrenListener
+    open fun on(seated: Seated) {
+        note(seated)
     }
 
     @WarrenListener(retries = 0)

@@ -30,8 +30,7 @@ public final class EventClass {
             List.of("java.", "javax.", "kotlin.", "com.fasterxml.", "tools.jackson.");
 
     /** The start of a name that is in upper case in its getter, unless Jackson restores it. */
-    private static final Pattern GETTER_CAPITALS =
-            Pattern.compile("(?:is(?=\\p{Lu}))?(\\p{Lu}+|\\p{Ll}\\p{Lu}+)");
+    private static final Pattern GETTER_CAPITALS = Pattern.compile("(?:is(?=\\p{Lu}))?(\\p{Lu}+|\\p{Ll}\\p{Lu}+)");
 
     private final Set<Class<?>> parts = new LinkedHashSet<>();
 

@@ -77,7 +77,8 @@ final class Jackson2Reader {
             }
             owner.properties().forEachRemaining(known -> {
                 if (MisnamedFields.areAlike(name, known.getName())) {
-                    var aliases = known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
+                    var aliases =
+                            known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
                     misnamed.add(owner.handledType(), name, known.getName(), aliases.toList());
                 }
             });

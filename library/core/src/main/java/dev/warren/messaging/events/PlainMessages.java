@@ -102,8 +102,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
         return match(properties, message).map(match -> {
             var headers = new HashMap<>(Headers.of(properties));
             headers.put(IDENTIFIED, true);
-            Optional.ofNullable(properties.getMessageId())
-                    .ifPresent(it -> headers.put(ORIGINAL_ID, it));
+            Optional.ofNullable(properties.getMessageId()).ifPresent(it -> headers.put(ORIGINAL_ID, it));
             Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put(ORIGINAL_TYPE, it));
             return properties
                     .builder()
@@ -140,7 +139,8 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
 
     /** As under Spring AMQP, a message needs no id, and one that is routed to two queues is handled twice. */
     private static Match inReservedQueue(Routes.Source source, PlainMessage message) {
-        String scope = source.type() + ":" + UUID.nameUUIDFromBytes(source.queue().getBytes(StandardCharsets.UTF_8));
+        String scope =
+                source.type() + ":" + UUID.nameUUIDFromBytes(source.queue().getBytes(StandardCharsets.UTF_8));
         boolean lacksId = source.id() instanceof Routes.Id.MessageId && !message.hasMessageId();
         return new Match(source.type(), scope, lacksId ? new Routes.Id.None() : source.id());
     }

@@ -127,7 +127,8 @@ final class ReceivedEvents {
                 if (!name.equals(VERSION)) {
                     String text = String.valueOf(Headers.text(value));
                     // Earlier releases sent the name of a service unquoted.
-                    builder.withContextAttribute(name, name.equals("source") && text.contains(" ") ? SourceUris.quoted(text) : text);
+                    builder.withContextAttribute(
+                            name, name.equals("source") && text.contains(" ") ? SourceUris.quoted(text) : text);
                 }
             }
         });

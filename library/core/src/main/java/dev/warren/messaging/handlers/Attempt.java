@@ -187,11 +187,13 @@ final class Attempt {
         var unhandled = new ArrayList<UUID>();
         var predecessors = new ArrayList<UUID>();
         Set<UUID> ready = readyInOrder(transaction, claimed);
+        // The field also covers an earlier transaction of this attempt.
+        boolean hasCalled = false;
         for (Task task : tasks) {
             boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
             if (!claimed.ids().contains(task.inboxId())) {
                 results.add(Optional.of(Outcome.Done.DUPLICATE));
-            } else if (invoker.isStopping() || (called && System.nanoTime() - deadline > 0)) {
+            } else if (invoker.isStopping() || (hasCalled && System.nanoTime() - deadline > 0)) {
                 results.add(Optional.empty());
                 unhandled.add(task.inboxId());
             } else if (mayWait(task) && !ready.contains(task.event().id()) && tasks.size() > 1) {
@@ -207,6 +209,7 @@ final class Attempt {
             } else {
                 beforeCall.run();
                 called = true;
+                hasCalled = true;
                 call(task, transaction, claimed);
                 results.add(Optional.of(Outcome.Done.HANDLED));
                 if (committedFailure != null) {

@@ -55,7 +55,7 @@ public final class CalledMethods implements AutoCloseable {
                     %s needs the isolation level %s, but would join the listener's transaction, which has a lower \
                     one. Add @Transactional(isolation = %2$s) to the listener, or set \
                     @WarrenListener(transactional = false)""".formatted(
-                            method, wanted == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE_READ"));
+                    method, wanted == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE_READ"));
             throw current.violation;
         }
     }

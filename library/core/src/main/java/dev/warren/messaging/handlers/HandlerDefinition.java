@@ -95,7 +95,8 @@ public record HandlerDefinition(
         String queue = service.name() + ".queue." + joined + ".events";
         return BrokerNames.fits(queue)
                 ? queue
-                : service.name() + ".queue." + UUID.nameUUIDFromBytes(joined.getBytes(StandardCharsets.UTF_8)) + ".events";
+                : service.name() + ".queue." + UUID.nameUUIDFromBytes(joined.getBytes(StandardCharsets.UTF_8))
+                        + ".events";
     }
 
     Recipient recipient(Participant service) {

@@ -65,7 +65,9 @@ public record ListenerTransaction(
 
     private void fail(Exception thrown, boolean commits) throws Exception {
         if (signal.apply(thrown) != Signal.ACKNOWLEDGE) {
-            throw commits ? new CommitAndFailException(rejectedOr(thrown)) : CalledMethods.explained(rejectedOr(thrown));
+            throw commits
+                    ? new CommitAndFailException(rejectedOr(thrown))
+                    : CalledMethods.explained(rejectedOr(thrown));
         }
         if (!commits) {
             throw new AcknowledgeException(thrown);

@@ -202,15 +202,22 @@ class ListenerFeaturesIT {
     void the_exceptions_of_spring_amqp_reject_or_acknowledge_at_the_first_call() throws Exception {
         Stream.of("rejected", "acknowledged", "acknowledged by the service")
                 .forEach(it -> publish(new Callers.Signalling("signal " + it)));
-        publish(new Callers.SignallingOutside("outside rejected"), new Callers.SignallingOutside("outside acknowledged"));
-        publish(new Callers.SignallingInOrder("a", "signal acknowledged first"), new Callers.SignallingInOrder("a", "signal second"));
+        publish(
+                new Callers.SignallingOutside("outside rejected"),
+                new Callers.SignallingOutside("outside acknowledged"));
+        publish(
+                new Callers.SignallingInOrder("a", "signal acknowledged first"),
+                new Callers.SignallingInOrder("a", "signal second"));
 
         awaitNotes("signal", "signal acknowledged read committed", "signal second read committed");
         warren.warren().awaitIdle(Await.LIMIT);
         assertThat(awaitReasons("signalling", 1).getFirst()).contains("malformed");
         assertThat(awaitReasons("signalling-outside", 1).getFirst()).contains("malformed");
         assertThat(parked("signalling-in-order")).isEmpty();
-        assertThat(Callers.CALLS).filteredOn(it -> !it.endsWith("first")).hasSize(5).doesNotHaveDuplicates();
+        assertThat(Callers.CALLS)
+                .filteredOn(it -> !it.endsWith("first"))
+                .hasSize(5)
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -218,8 +225,12 @@ class ListenerFeaturesIT {
     void a_misspelled_event_is_parked_and_logged_with_its_trace_id(CapturedOutput log) throws SQLException {
         publish(new Features.Misspelled("traced", null));
 
-        assertThat(awaitReasons("misspelled", 1).getFirst()).as("a saga's event").contains("\"ITEM\" is unknown");
-        String trace = String.valueOf(parked("misspelled").getFirst().properties().getHeaders().get("traceparent"));
+        assertThat(awaitReasons("misspelled", 1).getFirst())
+                .as("a saga's event")
+                .contains("\"ITEM\" is unknown");
+        DeadLetter letter =
+                warren.deadLetters().find(parked("misspelled").getFirst().id());
+        String trace = String.valueOf(letter.properties().getHeaders().get("traceparent"));
         await().untilAsserted(() -> assertThat(log.getAll().lines())
                 .anyMatch(it -> it.contains("feature.misspelled.v1") && it.contains(trace.split("-")[1])));
     }

@@ -1,0 +1,61 @@
+package dev.warren.versions.differential;
+
+import dev.warren.versions.differential.Run.Result;
+import dev.warren.versions.differential.Run.Row;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** How the result of a scenario under Warren relates to that under Spring AMQP. */
+enum Verdict {
+    SAME,
+    /** The converter loses or changes a value, and the listener now gets it as it was sent. */
+    AS_SENT,
+    /** Warren cannot give the same result, or the converter loses a value, and a dead letter names the remedy. */
+    REFUSED,
+    /** A dead letter that is needless or names no remedy. */
+    UNEXPLAINED,
+    SILENT_DIFFERENCE;
+
+    private static final Pattern EMPTY_VALUE = Pattern.compile("=(null|0|0\\.0|false);");
+
+    boolean isRight() {
+        return this != UNEXPLAINED && this != SILENT_DIFFERENCE;
+    }
+
+    static Verdict of(Scenario scenario, Result before, Result after) {
+        if (before.rows().equals(after.rows())) {
+            boolean springFailed = before.rows().isEmpty() || scenario.rule() == Rule.REJECTS;
+            return after.deadLetters().isEmpty() || springFailed ? SAME : UNEXPLAINED;
+        }
+        boolean losesValues = before.rows().stream().anyMatch(it -> EMPTY_VALUE.matcher(it.payload()).find());
+        if (after.rows().isEmpty() && !after.deadLetters().isEmpty()) {
+            boolean namesRemedy = after.deadLetters().stream()
+                    .allMatch(it -> (scenario.rule().needsRemedy() && it.contains("transactional = false"))
+                            || (losesValues && it.contains("@JsonAlias")));
+            return namesRemedy ? REFUSED : UNEXPLAINED;
+        }
+        boolean isOwnMessage = scenario.layout() == Scenario.Layout.MOVED_PUBLISHER;
+        if (isOwnMessage && before.rows().isEmpty() && isAsSent(after)) {
+            return AS_SENT;
+        }
+        if (steps(before).equals(steps(after))
+                && (isOwnMessage ? isAsSent(after) : losesValues && hasNoNewValue(before, after))) {
+            return AS_SENT;
+        }
+        return after.deadLetters().isEmpty() ? SILENT_DIFFERENCE : UNEXPLAINED;
+    }
+
+    private static List<String> steps(Result result) {
+        return result.rows().stream().map(Row::step).toList();
+    }
+
+    private static boolean isAsSent(Result result) {
+        return !result.rows().isEmpty() && result.rows().stream().allMatch(it -> it.payload().equals(result.sent()));
+    }
+
+    /** The publisher's converter may have changed some values already, such as an offset. */
+    private static boolean hasNoNewValue(Result before, Result after) {
+        var known = List.of((after.sent() + ";" + before.rows().getFirst().payload()).split(";"));
+        return after.rows().stream().allMatch(it -> known.containsAll(List.of(it.payload().split(";"))));
+    }
+}
