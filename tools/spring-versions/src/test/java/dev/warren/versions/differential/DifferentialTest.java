@@ -44,6 +44,6 @@ class DifferentialTest {
 
         System.out.println("Verdicts: " + counts);
         assertThat(wrong).as("seed %s, %s", SEED, counts).isEmpty();
-        assertThat(counts).containsKeys(Verdict.SAME, Verdict.REFUSED);
+        assertThat(counts.get(Verdict.SAME)).isGreaterThan(counts.getOrDefault(Verdict.BOTH_REJECT, 0));
     }
 }

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 /** How the result of a scenario under Warren relates to that under Spring AMQP. */
 enum Verdict {
     SAME,
+    /** The converter cannot read the class, so neither listener is called. */
+    BOTH_REJECT,
     /** The converter loses or changes a value, and the listener now gets it as it was sent. */
     AS_SENT,
     /** Warren cannot give the same result, or the converter loses a value, and a dead letter names the remedy. */
@@ -24,8 +26,10 @@ enum Verdict {
 
     static Verdict of(Scenario scenario, Result before, Result after) {
         if (before.rows().equals(after.rows())) {
-            boolean springFailed = before.rows().isEmpty() || scenario.rule() == Rule.REJECTS;
-            return after.deadLetters().isEmpty() || springFailed ? SAME : UNEXPLAINED;
+            if (before.rows().isEmpty()) {
+                return after.deadLetters().isEmpty() ? SILENT_DIFFERENCE : BOTH_REJECT;
+            }
+            return after.deadLetters().isEmpty() || scenario.rule() == Rule.REJECTS ? SAME : UNEXPLAINED;
         }
         boolean losesValues = before.rows().stream().anyMatch(it -> EMPTY_VALUE.matcher(it.payload()).find());
         if (after.rows().isEmpty() && !after.deadLetters().isEmpty()) {
