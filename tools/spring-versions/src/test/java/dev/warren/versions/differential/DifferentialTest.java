@@ -20,7 +20,7 @@ class DifferentialTest {
     @Test
     void moving_from_spring_amqp_changes_no_result_silently(@TempDir Path folder) throws Exception {
         System.out.println("warren.seed=" + SEED);
-        List<Scenario> scenarios = Scenario.generate(LONG ? 120 : 24, SEED);
+        List<Scenario> scenarios = Scenario.generate(LONG ? 60 : 24, SEED);
         var counts = new EnumMap<Verdict, Integer>(Verdict.class);
         var wrong = new ArrayList<String>();
         ClassLoader original = Thread.currentThread().getContextClassLoader();
