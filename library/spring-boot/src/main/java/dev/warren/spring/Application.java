@@ -48,8 +48,8 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         builder.publishes(published);
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);
-        var json = properties.bind("warren.json", ApplicationJson.class).orElseGet(() -> ApplicationJson.DEFAULT);
-        json.applyTo(builder, beans);
+        var json = properties.bind("warren.json", ApplicationJson.class).orElse(null);
+        ApplicationJson.apply(json, builder, beans);
         if (json == ApplicationJson.APPLICATION) {
             Stream.of(published).filter(EventSources::hasIncidentalSource).forEach(Application::warnOfSource);
         }

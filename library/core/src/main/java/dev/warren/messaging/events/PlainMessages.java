@@ -6,12 +6,18 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.encoding.ContentTypes;
+import dev.warren.messaging.encoding.ForeignMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the event type and the id of {@linkplain PlainMessage plain messages}. Both are written into the message's
@@ -28,8 +34,12 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
 
     private static final String QUEUE = "warren-source-queue";
     private static final String ROUTING_KEY = "warren-routing-key";
+    private static final String ORIGINAL_ID = "warren-original-message-id";
+    private static final String ORIGINAL_TYPE = "warren-original-type";
+    private static final Pattern EVENT_NAME = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\.v[0-9]+");
 
-    private record Match(String type, Routes.Id id) {}
+    /** @param scope within which the id is unique */
+    private record Match(String type, String scope, Routes.Id id) {}
 
     public static boolean isIdentified(BasicProperties properties) {
         return Headers.of(properties).containsKey(IDENTIFIED);
@@ -38,6 +48,27 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
     /** Records the source queue in a delivery, because it may return through the service's queue before it is read. */
     public static Delivery from(String queue, Delivery delivery) {
         return with(delivery, Headers.with(delivery.properties(), QUEUE, queue));
+    }
+
+    /** Undoes {@link #identified}. Returns null unless the message is from a source and has no envelope. */
+    static @Nullable ForeignMessage asSent(BasicProperties properties, byte[] body) {
+        String queue = Headers.text(properties, QUEUE);
+        if (queue == null || ContentTypes.mediaType(properties.getContentType()).equals(ContentTypes.MASS_TRANSIT)) {
+            return null;
+        }
+        String type = Headers.text(properties, ORIGINAL_TYPE);
+        return new ForeignMessage(
+                queue,
+                Objects.requireNonNullElse(Headers.text(properties, ROUTING_KEY), ""),
+                properties
+                        .builder()
+                        .type(type)
+                        .messageId(Headers.text(properties, ORIGINAL_ID))
+                        .build(),
+                body,
+                properties.getAppId() != null
+                        && type != null
+                        && EVENT_NAME.matcher(type).matches());
     }
 
     /** Returns the delivery with its type and id if they can be found. Otherwise {@link #requireIdentified} says why. */
@@ -71,14 +102,13 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
         return match(properties, message).map(match -> {
             var headers = new HashMap<>(Headers.of(properties));
             headers.put(IDENTIFIED, true);
-            Optional.ofNullable(properties.getMessageId())
-                    .ifPresent(it -> headers.put("warren-original-message-id", it));
-            Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put("warren-original-type", it));
+            Optional.ofNullable(properties.getMessageId()).ifPresent(it -> headers.put(ORIGINAL_ID, it));
+            Optional.ofNullable(properties.getType()).ifPresent(it -> headers.put(ORIGINAL_TYPE, it));
             return properties
                     .builder()
                     .headers(headers)
                     .type(match.type())
-                    .messageId(message.id(match.type(), match.id()).toString())
+                    .messageId(message.id(match.scope(), match.id()).toString())
                     .build();
         });
     }
@@ -92,7 +122,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     : Stream.concat(message.types().stream(), Stream.of(routingKey))
                             .flatMap(name -> Stream.ofNullable(aliases.get(name)))
                             .findFirst()
-                            .map(type -> new Match(type, new Routes.Id.MessageId()));
+                            .map(type -> new Match(type, type, new Routes.Id.MessageId()));
         }
         var source = routes.sources().stream()
                 .filter(it -> it.queue().equals(queue) && message.matches(it.selector(), routingKey))
@@ -102,7 +132,17 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                     "no event is declared for a message from queue %s with routing key \"%s\" and types %s. Declare one with consumes(…)"
                             .formatted(queue, routingKey, message.types()));
         }
-        return source.map(it -> new Match(it.type(), it.id()));
+        return source.map(it -> routes.reserved().containsKey(queue)
+                ? inReservedQueue(it, message)
+                : new Match(it.type(), it.type(), it.id()));
+    }
+
+    /** As under Spring AMQP, a message needs no id, and one that is routed to two queues is handled twice. */
+    private static Match inReservedQueue(Routes.Source source, PlainMessage message) {
+        String scope =
+                source.type() + ":" + UUID.nameUUIDFromBytes(source.queue().getBytes(StandardCharsets.UTF_8));
+        boolean lacksId = source.id() instanceof Routes.Id.MessageId && !message.hasMessageId();
+        return new Match(source.type(), scope, lacksId ? new Routes.Id.None() : source.id());
     }
 
     private static Delivery with(Delivery delivery, BasicProperties properties) {
