@@ -218,7 +218,7 @@ final class Description {
                         .map(event -> new HandlerDefinition(
                                 saga.getKey(),
                                 definition(event).name(),
-                                false,
+                                definition(event).ordered(),
                                 new HandlerDefinition.Execution(true, 0, 1, Duration.ZERO),
                                 Retries.DEFAULT,
                                 null,

@@ -41,7 +41,12 @@ sealed interface Arrival<I, S> {
         return delivered().flatMap(delivery -> Replays.run(delivery.properties()));
     }
 
-    record Event<I, S>(IncomingEvent incoming, I input) implements Arrival<I, S> {
+    /** @param isOrdered whether it waits for its predecessors */
+    record Event<I, S>(IncomingEvent incoming, I input, boolean isOrdered) implements Arrival<I, S> {
+
+        Event(IncomingEvent incoming, I input) {
+            this(incoming, input, false);
+        }
         @Override
         public Span span() {
             return incoming.span();

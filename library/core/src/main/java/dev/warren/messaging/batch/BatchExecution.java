@@ -54,15 +54,19 @@ final class BatchExecution<I, S> {
      * or refused. Waits for the database as long as that takes.
      */
     void finish(List<Arrival<I, S>> batch) throws InterruptedException {
-        finishTogether(batch.stream()
-                .filter(arrival -> !BatchTransaction.isSuspect(arrival))
-                .toList());
+        boolean due = watch.expectsDeadlines() && deadlines.areDue(machine.now());
+        var together =
+                batch.stream().filter(it -> !BatchTransaction.isSuspect(it)).toList();
+        finishTogether(together, due);
         finishOneByOne(batch.stream().filter(BatchTransaction::isSuspect).toList());
+        // Without a barrier, a full batch is the only sign of a backlog, which is worked off first.
+        if (due && together.size() >= batchSize && deadlines.haveBarrier()) {
+            finishTogether(List.of(), true);
+        }
     }
 
-    private void finishTogether(List<Arrival<I, S>> arrivals) throws InterruptedException {
+    private void finishTogether(List<Arrival<I, S>> arrivals, boolean due) throws InterruptedException {
         var batch = arrivals;
-        boolean due = watch.expectsDeadlines() && deadlines.areDue(machine.now());
         var policy = policy(Work.DECIDER_BATCH);
         while (true) {
             try {
@@ -191,7 +195,6 @@ final class BatchExecution<I, S> {
         Tracing.fail(arrival.span(), cause.getClass().getSimpleName());
     }
 
-    /** Only a batch that is not full has room for deadlines: a backlog is worked off before anything is given up. */
     private int room(List<Arrival<I, S>> batch) {
         return watch.deadlinesRun() ? batchSize - batch.size() : 0;
     }

@@ -80,7 +80,12 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         }
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);
-        withoutDuplicates(batch, fresh.get(), fold::addDuplicate).forEach(fold::add);
+        var undecided = withoutDuplicates(batch, fresh.get(), fold::addDuplicate);
+        if (undecided.stream().anyMatch(OrderedBatch::isOrdered)) {
+            new OrderedBatch<>(transaction, fold, now).addAll(service.participant(), undecided);
+        } else {
+            undecided.forEach(fold::add);
+        }
         due.forEach(fold::add);
         database.inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {

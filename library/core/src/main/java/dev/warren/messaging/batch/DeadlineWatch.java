@@ -31,9 +31,6 @@ final class DeadlineWatch<S, I> {
     /** After extending the deadlines has timed out, it is not tried again for this long, counted from its start. */
     private static final Duration EXTENSION_PAUSE = Duration.ofSeconds(40);
 
-    /** Gives the replies that have waited a head start, and makes even the shortest pause count as an outage. */
-    private static final Duration HELD_AFTER_PAUSE = SHORTEST_OUTAGE.plusSeconds(1);
-
     private static final Duration REPORTED_STEP = Duration.ofMinutes(1);
 
     private static final int MOST_OVERDUE_COUNTED = 1000;
@@ -55,7 +52,7 @@ final class DeadlineWatch<S, I> {
     private boolean publishing;
     private boolean outageCounted;
     private @Nullable Instant failedAt;
-    private @Nullable Instant lastPausedAt;
+    private boolean isPauseUncounted;
     private volatile boolean deadlinesExpected = true;
     private volatile int overdue;
     private volatile boolean isPaused;
@@ -165,7 +162,8 @@ final class DeadlineWatch<S, I> {
      */
     void run(Instant now) throws SQLException {
         boolean wasPublishing = publishing;
-        publishing = !isHeldByPause(now) && outgoing.isPublishing();
+        isPauseUncounted |= isPaused;
+        publishing = !isPaused && outgoing.isPublishing();
         outageCounted &= publishing;
         if (publishing && !wasPublishing) {
             polls.hurry();
@@ -178,6 +176,7 @@ final class DeadlineWatch<S, I> {
         try {
             database.run(states, transaction -> poll(transaction, now, isExtending));
             outageCounted |= isExtending;
+            isPauseUncounted &= !isExtending;
             problems.allEnded("The periodic check of deadlines is working again");
         } catch (SQLException | RuntimeException e) {
             if (Failures.of(e) == Failures.OUTAGE) {
@@ -193,13 +192,6 @@ final class DeadlineWatch<S, I> {
                     "The periodic check of deadlines failed and will be retried: " + Failures.reason(e),
                     e instanceof SQLException ? null : e);
         }
-    }
-
-    private boolean isHeldByPause(Instant now) {
-        if (isPaused) {
-            lastPausedAt = now;
-        }
-        return lastPausedAt != null && Duration.between(lastPausedAt, now).abs().compareTo(HELD_AFTER_PAUSE) < 0;
     }
 
     private boolean poll(Connection transaction, Instant now, boolean isExtending) throws SQLException {
@@ -245,7 +237,7 @@ final class DeadlineWatch<S, I> {
      */
     private Duration extend(Connection transaction, Instant now) throws SQLException {
         var gap = Duration.between(database.publishing().lastAt(transaction), now);
-        if (gap.compareTo(SHORTEST_OUTAGE) > 0) {
+        if (gap.compareTo(isPauseUncounted ? Duration.ZERO : SHORTEST_OUTAGE) > 0) {
             log.info("The service could not publish for {}, so its open deadlines are extended by that duration", gap);
             states.postpone(transaction, gap);
         }

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When passed deadlines are looked for, and which of them are passed over for a while because they could not be decided: one
@@ -25,6 +27,14 @@ final class Deadlines<I, S> {
     private final Every interval;
     private final Map<I, Instant> passedOver = new HashMap<>();
 
+    /** By handler. Later deadlines wait, because earlier messages may be unfinished. */
+    private final Map<String, Instant> handledUntil = new HashMap<>();
+
+    private @Nullable DeadlineBarrier barrier;
+    private boolean hasBarrierMoved;
+    private boolean isIntervalOver;
+    private boolean areDeliveriesHeldBack;
+
     Deadlines(States<?, S, I> states, Duration interval, Tracing tracing) {
         this.states = states;
         this.tracing = tracing;
@@ -32,14 +42,36 @@ final class Deadlines<I, S> {
     }
 
     boolean areDue(Instant now) {
-        return interval.isDue(now);
+        isIntervalOver = interval.isDue(now);
+        boolean areDue = isIntervalOver || hasBarrierMoved;
+        hasBarrierMoved = false;
+        return areDue;
+    }
+
+    /** To be called before the writing thread starts. */
+    void waitBehind(DeadlineBarrier messages) {
+        barrier = messages;
+    }
+
+    boolean haveBarrier() {
+        return barrier != null;
+    }
+
+    void handledUntil(String handler, Instant time) {
+        handledUntil.put(handler, time);
+        hasBarrierMoved = true;
+    }
+
+    /** A decider with its own table keeps its deadlines while events wait for its effects, because they retry those. */
+    void deliveriesHeldBack(boolean areHeldBack) {
+        areDeliveriesHeldBack = areHeldBack;
     }
 
     List<Arrival<I, S>> find(Connection connection, Instant now, int limit) throws SQLException {
         // A time beyond that is from before the clock was set back.
         Instant latest = now.plus(PASSED_OVER.multipliedBy(2));
         passedOver.values().removeIf(until -> !until.isAfter(now) || until.isAfter(latest));
-        var found = states.due(connection, now, limit + passedOver.size()).stream()
+        var found = due(connection, now, limit + passedOver.size()).stream()
                 .filter(input -> !passedOver.containsKey(input))
                 .limit(limit)
                 .toList();
@@ -48,6 +80,35 @@ final class Deadlines<I, S> {
                 .<Arrival<I, S>>map(
                         input -> new Arrival.Due<>(input, tracing.deciding(input, Traces.parse(setBy.get(input)))))
                 .toList();
+    }
+
+    @SuppressWarnings("unchecked") // the inputs of the same states
+    private List<I> due(Connection connection, Instant now, int limit) throws SQLException {
+        if (barrier == null || (areDeliveriesHeldBack && !(states instanceof RoutedDeadlines))) {
+            return states.due(connection, now, limit);
+        }
+        RoutedDeadlines.Found<I> found = states instanceof RoutedDeadlines<?> routed
+                ? ((RoutedDeadlines<I>) routed).due(connection, now, limit, it -> latest(it, now))
+                : dueInOwnTable(connection, now, limit);
+        // Otherwise the end of each round would start the next one.
+        if (isIntervalOver) {
+            barrier.request(found.overdue());
+        }
+        return found.inputs();
+    }
+
+    private RoutedDeadlines.Found<I> dueInOwnTable(Connection connection, Instant now, int limit) throws SQLException {
+        return states.due(connection, now, 1).isEmpty()
+                ? new RoutedDeadlines.Found<>(List.of(), Set.of())
+                : new RoutedDeadlines.Found<>(
+                        states.due(connection, latest(DeadlineBarrier.DECIDER, now), limit),
+                        Set.of(DeadlineBarrier.DECIDER));
+    }
+
+    private Instant latest(String handler, Instant now) {
+        // A later time is from before the clock was set back.
+        handledUntil.computeIfPresent(handler, (it, time) -> time.isAfter(now) ? null : time);
+        return handledUntil.getOrDefault(handler, Instant.EPOCH);
     }
 
     void passOver(I input, Instant now) {

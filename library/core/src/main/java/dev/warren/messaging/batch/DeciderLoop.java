@@ -6,6 +6,8 @@ import dev.warren.messaging.consume.MessageMeters;
 import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.health.ProgressMonitor;
+import dev.warren.messaging.health.Unfinished.Kind;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.time.Machine;
@@ -14,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -44,6 +47,8 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     private final int batchSize;
     private final BatchTransaction<K, S, I, F> transaction;
     private final BatchExecution<I, S> execution;
+    private final Deadlines<I, S> due;
+    private Optional<DeadlineBarrier> barrier = Optional.empty();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Queue<Runnable> dryRuns = new ConcurrentLinkedQueue<>();
     private final Executor betweenBatches = dryRuns::add;
@@ -78,18 +83,28 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
                         surroundings.meters(),
                         (result, trace) -> intake.add(
                                 new Arrival.Result<>(result, machine.tracing().deciding(result, trace)))));
-        var due = new Deadlines<I, S>(service.states(), configuration.deadlineInterval(), machine.tracing());
+        due = new Deadlines<>(service.states(), configuration.deadlineInterval(), machine.tracing());
         transaction = new BatchTransaction<>(
                 service, messages, surroundings.database(), machine, outbox, due, effects, outcomes, deadlines);
         execution = new BatchExecution<>(transaction, intake, batchSize, stopping);
     }
 
     Route route(Recipient recipient, String queue) {
-        return new DeciderRoute<>(recipient, queue, transaction, intake, betweenBatches);
+        return new DeciderRoute<>(recipient, queue, transaction, intake, betweenBatches, Set.of());
+    }
+
+    /** Keeps the deadlines behind the waiting messages, and reports those that wait for long. Call it before {@link #run}. */
+    void watchDeadlines(DeadlineBarrier messages, ProgressMonitor progress) {
+        barrier = Optional.of(messages);
+        due.waitBehind(messages);
+        progress.add(Kind.DUE, () -> deadlines.unfinished(machine.now()));
+        progress.add(Kind.DUE, messages::unfinished);
     }
 
     /** Runs until it is stopped and has finished what it took. */
     void run() throws InterruptedException {
+        // Through the intake, so that a deadline does not overtake the results and commands that wait there.
+        barrier.ifPresent(it -> it.start((handler, time) -> intake.addAction(() -> due.handledUntil(handler, time))));
         try {
             giveBackUnfinished();
             while (stopping.getCount() > 0 || !intake.isEmpty()) {
@@ -118,6 +133,7 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     /** Takes no more commands, waits for running effects, and then has the loop finish what has arrived. */
     void stop(Duration effectsLimit) throws InterruptedException {
         intake.stop();
+        barrier.ifPresent(DeadlineBarrier::stop);
         if (effects.isPresent()) {
             effects.get().close(effectsLimit);
         }
@@ -131,7 +147,9 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
      * @throws InterruptedException if the service stops before the batch is finished; the broker has it again
      */
     void round(Duration wait) throws InterruptedException {
-        var batch = intake.take(batchSize, wait, takesDeliveries());
+        boolean takesDeliveries = takesDeliveries();
+        due.deliveriesHeldBack(!takesDeliveries);
+        var batch = intake.take(batchSize, wait, takesDeliveries);
         unfinished = batch;
         Instant begun = machine.clock().instant();
         try {

@@ -35,14 +35,14 @@ final class DeciderPause {
         pauses = new ServicePauses(service, database, this::apply);
     }
 
-    /** Deadlines that are not extended would expire on resuming, before the replies that wait in the queue. */
+    /** Deadlines that are not extended would count the pause against the other services. */
     static Optional<String> refusal(States<?, ?, ?> states) {
         // A subclass that a framework has generated overrides every method.
         Class<?> type =
                 states.getClass().getName().contains("$$") ? states.getClass().getSuperclass() : states.getClass();
         boolean losesReplies = overrides(type, "due") && !overrides(type, "postpone");
-        return Optional.of(("%s has deadlines that a pause would not extend, so they would expire before the waiting"
-                                + " events are handled. Implement States.postpone")
+        return Optional.of(("%s has deadlines that a pause would not extend, so they would expire as soon as the"
+                                + " waiting events are handled. Implement States.postpone")
                         .formatted(type.getName()))
                 .filter(it -> losesReplies);
     }

@@ -2,18 +2,25 @@ package dev.warren.messaging.batch;
 
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.consume.IncomingEvent;
 import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.consume.ReturningMessage;
 import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.consume.SagaEvent;
+import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.ordering.Predecessors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +31,14 @@ record DeciderRoute<I, S>(
         String queue,
         BatchTransaction<?, S, I, ?> transaction,
         Intake<I, S> intake,
-        Executor dryRunThreads)
+        Executor dryRunThreads,
+        Set<String> orderedTypes)
         implements Route {
+
+    @Override
+    public Route inOrder(Set<String> types) {
+        return new DeciderRoute<>(recipient, queue, transaction, intake, dryRunThreads, types);
+    }
 
     @Override
     public void execute(IncomingEvent event) {
@@ -50,8 +63,11 @@ record DeciderRoute<I, S>(
                     ? heard.event()
                     : new SagaEvent(recipient.name(), heard.event(), cause(incoming), intercepted);
             I input = transaction.service().decider().toInput(event, heard.sequence());
-            return Optional.of(
-                    new Arrival.Event<>(incoming, Objects.requireNonNull(input, "Decider.toInput returned null")));
+            return Optional.of(new Arrival.Event<>(
+                    incoming,
+                    Objects.requireNonNull(input, "Decider.toInput returned null"),
+                    orderedTypes.contains(heard.type())
+                            && Predecessors.areNamed(incoming.delivery().properties())));
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             // Thrown on, it would close the channel, and the message would come again for ever.
             failed.accept(Outcome.Failed.thrown(e, Retries.DEFAULT));
@@ -63,6 +79,27 @@ record DeciderRoute<I, S>(
     private static @Nullable String cause(IncomingEvent event) {
         String cause = event.causationId();
         return cause != null ? cause : event.delivery().properties().getCorrelationId();
+    }
+
+    /** An event whose conversion fails belongs to no instance. Its failure is reported as that of the event. */
+    @Override
+    public Optional<ReturningMessage> returning(IncomingEvent event) {
+        if (recipient.name() == null) {
+            return Optional.empty();
+        }
+        return convert(event, null, reportedAlready -> {})
+                .map(it -> transaction.service().decider().key(it.input()) instanceof EventScope key
+                        ? new ReturningMessage(
+                                event.inboxId(), key.scope(), event.event().at())
+                        : null);
+    }
+
+    @Override
+    public Optional<ReturningMessage> returning(Delivery unknown) {
+        Date published = unknown.properties().getTimestamp();
+        return Optional.ofNullable(recipient.name())
+                .map(saga -> new ReturningMessage(
+                        UUID.randomUUID(), saga, published == null ? null : published.toInstant()));
     }
 
     @Override
@@ -78,7 +115,7 @@ record DeciderRoute<I, S>(
             transaction
                     .store(
                             connection,
-                            List.of(arrival.get()),
+                            List.of(new Arrival.Event<>(event, arrival.get().input())),
                             0,
                             transaction.machine().now())
                     .settlements

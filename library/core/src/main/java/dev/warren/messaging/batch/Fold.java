@@ -104,6 +104,14 @@ final class Fold<K extends Comparable<K>, S, I, F> {
         settlements.add(Map.entry(event, Outcome.Done.DUPLICATE));
     }
 
+    void addHeld(Arrival.Event<I, S> event) {
+        settle(event, Outcome.Done.HELD);
+    }
+
+    boolean isHandled(UUID inboxId) {
+        return handled.contains(inboxId);
+    }
+
     /**
      * A second copy of an event is a duplicate only if the first was handled. The first may have come on a channel that
      * is closed, so nothing would retry it.

@@ -9,6 +9,7 @@ import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Outgoing;
 import dev.warren.messaging.time.Machine;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -144,6 +145,22 @@ final class Intake<I, S> implements Commands<I, S> {
         waiting.add(arrival);
     }
 
+    /** Runs an action on the writing thread when the inputs that wait now are taken. Never blocks. */
+    @SuppressWarnings("unchecked") // it never reaches the decider
+    void addAction(Runnable action) {
+        waiting.add(new Arrival.Result<>((I) new Action(action), Span.getInvalid()));
+    }
+
+    private record Action(Runnable action) {}
+
+    private static boolean runIfAction(Arrival<?, ?> arrival) {
+        if (arrival.input() instanceof Action(var action)) {
+            action.run();
+            return true;
+        }
+        return false;
+    }
+
     /** Forgets deliveries whose channel is gone: they come again. Without it an outage would collect every redelivery. */
     void forgetStale() {
         waiting.removeIf(Intake::isStale);
@@ -179,6 +196,7 @@ final class Intake<I, S> implements Commands<I, S> {
             batch.add(first);
         }
         waiting.drainTo(batch, limit - batch.size());
+        batch.removeIf(Intake::runIfAction);
         if (!deliveries) {
             holdBack(batch);
         }

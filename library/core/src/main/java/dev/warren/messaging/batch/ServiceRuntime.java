@@ -282,10 +282,9 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
                 .register(meters);
     }
 
-    /** Lets the monitor see the deadlines and the queues that the service consumes. */
+    /** Lets the monitor see the deadlines and the queues, and the deadlines wait for the queues. Call it before the start. */
     public void reportTo(ProgressMonitor progress, OpenDeliveries open) {
-        decider.ifPresent(it -> progress.add(
-                Kind.DUE, () -> it.deadlines.unfinished(resources.machine().now())));
+        decider.ifPresent(it -> it.watchDeadlines(new DeadlineBarrier(participant, resources, deliveries, open), progress));
         var queues = new TreeSet<>(participant.queues().keySet());
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());

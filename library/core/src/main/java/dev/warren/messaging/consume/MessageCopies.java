@@ -87,6 +87,15 @@ final class MessageCopies {
         return copy;
     }
 
+    /** @param delay until the message returns; zero for a dead letter, which ends the wait */
+    void holdDeadlines(Delivery delivery, ReturningMessage message, Duration delay) throws AbandonedException {
+        outages.transact(delivery, transaction -> {
+            Instant now = context.machine().now();
+            message.store(transaction, now, now.plus(delay));
+            return message;
+        });
+    }
+
     /** Makes all further retries wait in the outbox. */
     void avoidRetryQueues() {
         avoidsRetryQueues = true;

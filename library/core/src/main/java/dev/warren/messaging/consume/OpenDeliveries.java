@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +32,34 @@ public final class OpenDeliveries implements MetricsCollector {
 
     private static final Pattern MARKER_QUEUE = Pattern.compile("registry\\..+\\.marker");
 
-    private record Consumers(String queue, Set<String> acknowledging, NavigableSet<Long> tags) {}
+    /**
+     * How far a channel is with the deliveries of its queue.
+     *
+     * @param lastTag that of its latest delivery, or 0
+     * @param firstOpenTag {@link Long#MAX_VALUE} if all are acknowledged
+     */
+    public record Position(Channel channel, boolean isConsuming, long lastTag, long firstOpenTag, int open) {}
+
+    /** @param active those of the acknowledging consumers that are not cancelled */
+    private record Consumers(
+            String queue, Set<String> acknowledging, Set<String> active, NavigableSet<Long> tags, AtomicLong lastTag) {
+
+        Consumers(String queue) {
+            this(
+                    queue,
+                    ConcurrentHashMap.newKeySet(),
+                    ConcurrentHashMap.newKeySet(),
+                    new ConcurrentSkipListSet<>(),
+                    new AtomicLong());
+        }
+
+        Position position(Channel channel) {
+            // The last tag is read first and written last, so it covers no delivery that is not open yet.
+            long last = lastTag.get();
+            long firstOpen = Objects.requireNonNullElse(tags.ceiling(0L), Long.MAX_VALUE);
+            return new Position(channel, !active.isEmpty(), last, firstOpen, tags.size());
+        }
+    }
 
     private final MetricsCollector next;
     private final Map<Channel, Consumers> channels = new ConcurrentHashMap<>();
@@ -63,6 +91,14 @@ public final class OpenDeliveries implements MetricsCollector {
                 .flatMap(it ->
                         Stream.ofNullable(it.getValue().tags().ceiling(0L)).map(tag -> List.of(it.getKey(), tag)))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the position of each open channel that has consumed a queue. */
+    public List<Position> positions(String queue) {
+        return channels.entrySet().stream()
+                .filter(it -> it.getKey().isOpen() && it.getValue().queue().equals(queue))
+                .map(it -> it.getValue().position(it.getKey()))
+                .toList();
     }
 
     /** Returns how many acknowledgements have been sent for a queue so far. One may cover several messages. */
@@ -108,14 +144,10 @@ public final class OpenDeliveries implements MetricsCollector {
         if (!autoAck && !MARKER_QUEUE.matcher(Subscription.queueOf(consumerTag)).matches()) {
             channels.keySet().removeIf(it -> !it.isOpen());
             boolean isNew = !channels.containsKey(channel);
-            channels.computeIfAbsent(
-                            channel,
-                            it -> new Consumers(
-                                    Subscription.queueOf(consumerTag),
-                                    ConcurrentHashMap.newKeySet(),
-                                    new ConcurrentSkipListSet<>()))
-                    .acknowledging()
-                    .add(consumerTag);
+            Consumers consumers =
+                    channels.computeIfAbsent(channel, it -> new Consumers(Subscription.queueOf(consumerTag)));
+            consumers.acknowledging().add(consumerTag);
+            consumers.active().add(consumerTag);
             // The client does not call closeChannel, and a reader of the journal ends with open deliveries.
             if (isNew) {
                 channel.addShutdownListener(cause -> notifyWaiters());
@@ -129,6 +161,7 @@ public final class OpenDeliveries implements MetricsCollector {
         Consumers consumers = channels.get(channel);
         if (consumers != null && consumers.acknowledging().contains(consumerTag)) {
             consumers.tags().add(deliveryTag);
+            consumers.lastTag().set(deliveryTag);
             received.increment();
         }
         next.consumedMessage(channel, deliveryTag, consumerTag);
@@ -209,6 +242,10 @@ public final class OpenDeliveries implements MetricsCollector {
 
     @Override
     public void basicCancel(Channel channel, String consumerTag) {
+        Consumers consumers = channels.get(channel);
+        if (consumers != null) {
+            consumers.active().remove(consumerTag);
+        }
         next.basicCancel(channel, consumerTag);
     }
 

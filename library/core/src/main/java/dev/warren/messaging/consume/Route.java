@@ -1,8 +1,10 @@
 package dev.warren.messaging.consume;
 
+import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.inbox.Recipient;
 import java.sql.Connection;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -26,6 +28,21 @@ public interface Route {
     /** Whether an acknowledgement may wait for those of later events. */
     default boolean acknowledgesLazily() {
         return false;
+    }
+
+    /** Returns a route that applies the events of these types in order. Only a saga's route needs to be told. */
+    default Route inOrder(Set<String> types) {
+        return this;
+    }
+
+    /** Returns what to store if an event is to return later, or empty if no deadline waits for it. */
+    default Optional<ReturningMessage> returning(IncomingEvent event) {
+        return Optional.empty();
+    }
+
+    /** Like the other method, for a message in this route's queue that only another release can read. */
+    default Optional<ReturningMessage> returning(Delivery unknown) {
+        return Optional.empty();
     }
 
     /** Whether a rollback undoes all that it does. */

@@ -31,7 +31,7 @@ final class Router {
     private final Settlement settlement;
     private final Redeliveries redeliveries;
     private final Map<String, List<Route>> routesByType = new HashMap<>();
-    private final Map<String, String> namesByQueue = new HashMap<>();
+    private final Map<String, Route> namedByQueue = new HashMap<>();
     private List<Route> ofOtherTypes = List.of();
 
     Router(
@@ -51,7 +51,7 @@ final class Router {
     void add(String type, Route route) {
         routesByType.computeIfAbsent(type, it -> new ArrayList<>()).add(route);
         if (route.recipient().name() != null) {
-            namesByQueue.put(route.queue(), route.recipient().name());
+            namedByQueue.put(route.queue(), route);
         }
     }
 
@@ -161,9 +161,11 @@ final class Router {
     }
 
     private Recipient recipient(String queue, Delivery delivery) {
-        return queue.equals(service.queue())
-                ? Recipient.of(service, label(delivery))
-                : new Recipient(service, namesByQueue.get(queue));
+        if (queue.equals(service.queue())) {
+            return Recipient.of(service, label(delivery));
+        }
+        Route named = namedByQueue.get(queue);
+        return named == null ? new Recipient(service, null) : named.recipient();
     }
 
     /** Only the service itself can publish to its own exchange, so a header from anywhere else addresses nothing. */
@@ -175,7 +177,10 @@ final class Router {
 
     private boolean isPostponed(String queue, Delivery delivery) {
         var postponement = unknownTypes.postponement(delivery);
-        postponement.ifPresent(it -> settlement.postpone(source(queue, delivery), it));
+        postponement.ifPresent(it -> settlement.postpone(
+                source(queue, delivery),
+                it,
+                Optional.ofNullable(namedByQueue.get(queue)).flatMap(route -> route.returning(delivery))));
         return postponement.isPresent();
     }
 

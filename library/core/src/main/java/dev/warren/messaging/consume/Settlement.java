@@ -64,9 +64,9 @@ final class Settlement {
             // The service's queue is still consumed for other handlers, so the message would come straight back.
             case Outcome.Paused paused
             when route.queue().equals(context.service().queue()) ->
-                postpone(source, Failure.postponed("its handler is paused"));
+                postpone(source, Failure.postponed("its handler is paused"), route.returning(event));
             case Outcome.Paused paused -> acknowledgements.requeue(event.delivery());
-            case Outcome.Postponed it -> postpone(source, Failure.postponed(it.reason()));
+            case Outcome.Postponed it -> postpone(source, Failure.postponed(it.reason()), route.returning(event));
             case Outcome.Failed failed ->
                 submit(event.delivery(), () -> {
                     if (failed.mayHaveCommitted() && copies.isInInbox(event)) {
@@ -77,7 +77,7 @@ final class Settlement {
                                 failed.reason());
                         finish(event, Outcome.Done.HANDLED);
                     } else {
-                        store(source, failed.classified(), failed);
+                        store(source, failed.classified(), failed, route.returning(event));
                     }
                     // Only now, or another suspect could crash the process while this one has no counter.
                     if (failed.equals(Outcome.CRASH_SUSPECT)) {
@@ -118,11 +118,11 @@ final class Settlement {
 
     /** Ends a delivery that has not reached a route. */
     void fail(Source source, Outcome.Failed failed) {
-        submit(source.delivery(), () -> store(source, failed.classified(), failed));
+        submit(source.delivery(), () -> store(source, failed.classified(), failed, Optional.empty()));
     }
 
-    void postpone(Source source, Failure postponement) {
-        submit(source.delivery(), () -> store(source, postponement, null));
+    void postpone(Source source, Failure postponement, Optional<ReturningMessage> returning) {
+        submit(source.delivery(), () -> store(source, postponement, null, returning));
     }
 
     /** Copies a delivery to the queues of other routes, and then passes it on here or acknowledges it. */
@@ -133,9 +133,12 @@ final class Settlement {
         });
     }
 
-    private void store(Source source, Failure failure, Outcome.@Nullable Failed failed) throws AbandonedException {
+    private void store(Source source, Failure failure, Outcome.@Nullable Failed failed, Optional<ReturningMessage> returning) throws AbandonedException {
         String stackTrace = failed == null ? null : failed.stackTrace();
         Copy copy = copies.store(source, failure, stackTrace);
+        if (returning.isPresent()) {
+            copies.holdDeadlines(source.delivery(), returning.get(), copy.delay());
+        }
         acknowledgements.finish(source.delivery());
         if (failure.postponed()) {
             log.debug("Message {} is postponed: {}", describe(source.delivery()), failure.reason());

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,8 @@ public record Turns(Participant participant, @Nullable String handler) {
     }
 
     /** For so long every inbox remembers. */
-    static final Duration REMEMBERED = Duration.ofDays(8);
+    @ApiStatus.Internal
+    public static final Duration REMEMBERED = Duration.ofDays(8);
 
     /** When the predecessor of an event left the table, in epoch milliseconds. It was not missing then, whatever its age. */
     private static final String PREDECESSOR_SEEN = "warren-predecessor-seen";
@@ -165,7 +167,31 @@ public record Turns(Participant participant, @Nullable String handler) {
             transaction.rollback(unlocked);
             return false;
         }
-        Sql.update(
+        store(transaction, id, awaited, delivery, now);
+        return true;
+    }
+
+    /**
+     * Like {@link #hold}, for a caller that has {@linkplain #lock locked} the event's predecessors.
+     *
+     * @param types from {@link #types}
+     */
+    @ApiStatus.Internal
+    public boolean holdLocked(Connection transaction, UUID id, Delivery delivery, Map<String, Instant> types, Instant now)
+            throws SQLException {
+        Map<String, Instant> since = orderedTypes(types);
+        var before = predecessor(delivery.properties(), since).orElse(null);
+        if (before == null
+                || !isToCome(standing(transaction, before), mayStillArrive(before, delivery.properties(), since, now))) {
+            return false;
+        }
+        store(transaction, id, recipient().inboxId(before.id()), delivery, now);
+        return true;
+    }
+
+    private void store(Connection transaction, UUID id, UUID awaited, Delivery delivery, Instant now)
+            throws SQLException {
+        Sql.defer(
                 transaction,
                 HOLD,
                 recipient().inboxId(id).toString(),
@@ -173,7 +199,6 @@ public record Turns(Participant participant, @Nullable String handler) {
                 now,
                 WireProperties.write(recipient().address(delivery.properties())),
                 delivery.body());
-        return true;
     }
 
     /**
@@ -287,7 +312,9 @@ public record Turns(Participant participant, @Nullable String handler) {
         return releaseBehind(transaction, awaited);
     }
 
-    private static void lock(Connection transaction, Collection<?> ids) throws SQLException {
+    /** Locks inbox ids until the commit. Call it once for all that the transaction will hold for or release. */
+    @ApiStatus.Internal
+    public static void lock(Connection transaction, Collection<?> ids) throws SQLException {
         Sql.select(
                 transaction, lockStatement(transaction, false), row -> true, Sql.array("text", ids, Object::toString));
     }

@@ -69,6 +69,8 @@ public record RetentionSettings(
                 AgedRows.deleted("/*warren.*/dead_letter_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),
+                AgedRows.deleted("/*warren.*/warren_consumers", "seen_at", DAY),
+                AgedRows.deleted("/*warren.*/warren_returning_messages", "returns_at", DAY),
                 AgedRows.deleted("/*warren.*/warren_saga_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/warren_console_audit", "at", audit));
     }

@@ -16,6 +16,7 @@ import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
+import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.StoredWork;
@@ -192,7 +193,11 @@ public final class RunningService {
                 engine.handlerSettings,
                 dependencies.meters(),
                 deliveries,
-                sagas);
+                (saga, queue) -> sagas.of(saga, queue)
+                        .inOrder(application.handlers().stream()
+                                .filter(it -> it.ordered() && it.name().equals(saga.name()))
+                                .map(HandlerDefinition::type)
+                                .collect(Collectors.toSet())));
         lifecycle.add(Phase.HANDLERS, created::close);
         return created;
     }

@@ -2,7 +2,9 @@ package dev.warren.saga.store;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.time.Instant;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** An input of the {@link SagaEngine}. */
 @API(status = INTERNAL)
@@ -13,8 +15,17 @@ public sealed interface Command {
     /** @param input an input of the saga's decider */
     record SagaCommand(SagaKey key, Object input) implements Command {}
 
-    /** The stored deadline of an instance has expired. */
-    record SagaDeadline(SagaKey key) implements Command {}
+    /**
+     * The stored deadline of an instance has expired.
+     *
+     * @param deadline the one that was found; null for whichever has expired
+     */
+    record SagaDeadline(SagaKey key, @Nullable Instant deadline) implements Command {
+
+        public SagaDeadline(SagaKey key) {
+            this(key, null);
+        }
+    }
 
     /** A program has declined to perform an effect, because it was too late for it. */
     record SagaCallSkipped(SagaKey key) implements Command {}

@@ -1,5 +1,7 @@
 package dev.warren.saga.store;
 
+import dev.warren.messaging.batch.RoutedDeadlines;
+import dev.warren.messaging.consume.ReturningMessage;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.limit.Guard;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Finds the instances whose deadline has expired, and those whose call can get a place. Only on the decider's thread. */
 final class DueSagas {
@@ -23,16 +26,32 @@ final class DueSagas {
 
     /** One index range per saga and effect, because the expired deadlines of a removed saga stay in the index. */
     private static final String DUE = """
-            (select saga, key, null as effect from unnest(?::text[]) as name, lateral (
-                select saga, key, deadline from /*warren.*/warren_sagas
-                where saga = name and deadline <= ? order by deadline limit ?) as due
+            (select saga, key, deadline, null as effect
+             from unnest(?::text[], ?::text[], ?::bigint[]) as wanted (name, handler, millis),
+                lateral (select timestamptz 'epoch' + interval '1 millisecond' * millis as handled_until) as queues,
+                lateral (
+                    select saga, key, deadline from /*warren.*/warren_sagas
+                    where saga = name and deadline <= handled_until %s order by deadline limit ?) as due
              order by deadline)
             union all
-            select saga, key, name from unnest(?::text[], ?::int[]) as wanted (name, room), lateral (
+            select saga, key, null, name from unnest(?::text[], ?::int[]) as wanted (name, room), lateral (
                 select saga, key from /*warren.*/warren_saga_calls
                 where effect = name and since <= ? and saga = any(?) and definition <> all(?)
                 order by since limit room) as queued
             limit ?""";
+
+    private static final String EXPIRED = DUE.formatted("");
+
+    /** The second scope is {@link SagaKey#scope}. */
+    private static final String UNHINDERED = DUE.formatted("""
+            and deadline < (select coalesce(min(published_at), 'infinity') %s)
+            and not exists (select %s and published_at <= deadline offset 0)""".formatted(
+                    ReturningMessage.inScope("handler", "handled_until"),
+                    ReturningMessage.inScope("'/' || name || '/' || key", "handled_until")));
+
+    private static final String OVERDUE = """
+            select name from unnest(?::text[]) as name, lateral (
+                select from /*warren.*/warren_sagas where saga = name and deadline <= ? order by deadline limit 1) as due""";
 
     /** Skips through the index, so that the length of a backlog does not matter. */
     private static final String QUEUED_EFFECTS = """
@@ -61,6 +80,22 @@ final class DueSagas {
 
     /** @param time the present, or a later time to find out whether anything will be due by then */
     List<Command> find(Connection connection, Instant time, int limit) throws SQLException {
+        return find(connection, EXPIRED, time, limit, handler -> time);
+    }
+
+    /** See {@link RoutedDeadlines#due}. */
+    RoutedDeadlines.Found<Command> findUnhindered(
+            Connection connection, Instant now, int limit, Function<String, Instant> handledUntil) throws SQLException {
+        var overdue = Sql.deferSelect(connection, OVERDUE, row -> Programs.handlerName(row.text("name")), sagas, now);
+        var inputs = find(connection, UNHINDERED, now, limit, handledUntil);
+        return new RoutedDeadlines.Found<>(inputs, Set.copyOf(overdue.get()));
+    }
+
+    private List<Command> find(
+            Connection connection, String query, Instant time, int limit, Function<String, Instant> handledUntil)
+            throws SQLException {
+        var handlers =
+                engine.programs().names().stream().map(Programs::handlerName).toList();
         var services = engine.services();
         if (System.nanoTime() - nextHousekeeping >= 0) {
             nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
@@ -77,10 +112,11 @@ final class DueSagas {
         probing.forEach(it -> room.put(it, PROBE_CANDIDATES));
         var due = Sql.select(
                 connection,
-                DUE,
+                query,
                 row -> command(row, room),
                 sagas,
-                time,
+                Sql.array("text", handlers, it -> it),
+                Sql.array("int8", handlers, it -> handledUntil.apply(it).toEpochMilli()),
                 limit,
                 new Sql.Values("text", room.keySet().toArray()),
                 new Sql.Values("int4", room.values().toArray()),
@@ -117,7 +153,7 @@ final class DueSagas {
     private static Command command(Row row, Map<String, Integer> room) throws SQLException {
         String effect = row.text("effect");
         if (effect == null) {
-            return new Command.SagaDeadline(SagaRows.key(row));
+            return new Command.SagaDeadline(SagaRows.key(row), row.time("deadline"));
         }
         room.merge(effect, -1, Integer::sum);
         return new Command.SagaCommand(SagaRows.key(row), new StepsInput.FreePlace(effect));

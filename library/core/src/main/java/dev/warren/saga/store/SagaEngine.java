@@ -126,9 +126,15 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         var change = new SagaChange(this, command.key(), stored, now);
         return switch (command) {
             case Command.SagaCommand it -> change.apply(it.input(), withEffects);
-            case Command.SagaDeadline it -> change.expire();
+            case Command.SagaDeadline it -> hasMoved(stored, it.deadline()) ? Decision.ignore() : change.expire();
             case Command.SagaCallSkipped it -> Decision.ignore();
         };
+    }
+
+    /** A later deadline than the one that was found may have to wait for further messages. */
+    private static boolean hasMoved(@Nullable StoredSaga stored, @Nullable Instant found) {
+        Instant deadline = stored == null ? null : stored.deadline();
+        return found != null && deadline != null && deadline.isAfter(found);
     }
 
     @Override

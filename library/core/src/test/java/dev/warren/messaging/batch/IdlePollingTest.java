@@ -176,19 +176,17 @@ class IdlePollingTest implements States<String, String, String> {
     }
 
     @Test
-    void even_a_short_pause_extends_the_deadlines_and_holds_them_while_the_consumer_returns() throws SQLException {
+    void even_a_short_pause_holds_the_deadlines_and_extends_them_once() throws SQLException {
         deadlines.decided();
         pass(1);
         deadlines.pause(true);
         pass(1);
+        assertThat(deadlines.deadlinesRun()).isFalse();
         deadlines.pause(false);
 
-        pass(5);
-        assertThat(deadlines.deadlinesRun()).isFalse();
-
-        pass(2);
+        pass(7);
         assertThat(deadlines.deadlinesRun()).isTrue();
-        assertThat(extension).isBetween(Duration.ofSeconds(7), Duration.ofSeconds(8));
+        assertThat(extension).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
     }
 
     @Test

@@ -1,0 +1,93 @@
+package dev.warren.messaging.batch;
+
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.time.Machine;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One wait for the messages that have reached the queues of a saga or decider. For one thread, except for
+ * {@link #unfinished}.
+ *
+ * <p>An acknowledged message may only have been copied to the outbox: from another application's queue, after it has
+ * returned to its queue twice, or as a retry that is due. So the round waits for the queues, then for the copies to
+ * leave the outbox, and then for the queues again.
+ */
+final class BarrierRound {
+
+    /** The index on {@code claimed_at} skips the events that are scheduled for later. A refused row is claimed ahead. */
+    private static final String COPIES = """
+            select from /*warren.*/outbox
+            where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
+              and exchange = ? and routing_key = any(?) limit 1""";
+
+    final List<QueueProgress> queues;
+
+    private final String exchange;
+    private final DataSource database;
+    private final Machine machine;
+    private final long began = System.nanoTime();
+
+    /** The time up to which the queues must be handled next. */
+    private Instant awaited;
+
+    private @Nullable Instant result;
+    private boolean awaitsCopies;
+    private volatile String obstacle = "the broker or the database";
+
+    /** @param exchange through which the service sends copies to its own queues */
+    BarrierRound(List<QueueProgress> queues, String exchange, DataSource database, Machine machine) {
+        this.queues = queues;
+        this.exchange = exchange;
+        this.database = database;
+        this.machine = machine;
+        awaited = machine.now();
+    }
+
+    /** Call it after the queues have advanced. Returns the time before which all messages are finished, once it is known. */
+    Optional<Instant> advance() throws SQLException {
+        Instant now = machine.now();
+        if (queues.isEmpty()) {
+            return Optional.of(now);
+        }
+        // The clock may have been set back.
+        awaited = awaited.isAfter(now) ? now : awaited;
+        if (!awaitsCopies) {
+            QueueProgress slowest = queues.stream()
+                    .min(Comparator.comparing(QueueProgress::handledUntil))
+                    .orElseThrow();
+            obstacle = slowest.obstacle();
+            if (slowest.handledUntil().isBefore(awaited)) {
+                return Optional.empty();
+            }
+            if (result != null) {
+                return Optional.of(result);
+            }
+            result = slowest.handledUntil();
+            awaited = now;
+        }
+        var names = Sql.array("text", queues, it -> it.queue);
+        awaitsCopies = !Sql.select(database, COPIES, row -> true, now, awaited, exchange, names)
+                .isEmpty();
+        if (awaitsCopies) {
+            obstacle = "copies of messages in the outbox";
+        } else {
+            awaited = machine.now();
+        }
+        return Optional.empty();
+    }
+
+    Unfinished unfinished() {
+        return new Unfinished(
+                Unfinished.Kind.DUE,
+                Duration.ofNanos(System.nanoTime() - began),
+                "expired deadlines have waited for " + obstacle);
+    }
+}

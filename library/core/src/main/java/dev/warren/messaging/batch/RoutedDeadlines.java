@@ -1,0 +1,25 @@
+package dev.warren.messaging.batch;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
+
+/** States whose deadlines belong to several handlers. Each waits only for the messages of its own handler. */
+@ApiStatus.Internal
+public interface RoutedDeadlines<I> {
+
+    /** @param overdue the handlers that have an expired deadline, whether or not it has to wait */
+    record Found<I>(List<I> inputs, Set<String> overdue) {}
+
+    /**
+     * Like {@link dev.warren.messaging.States#due}, without the deadlines that would overtake a message.
+     *
+     * @param handledUntil returns, for a handler's name, the time before which all messages of its queues are finished
+     */
+    Found<I> due(Connection connection, Instant now, int limit, Function<String, Instant> handledUntil)
+            throws SQLException;
+}
