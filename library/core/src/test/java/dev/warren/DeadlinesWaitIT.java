@@ -34,7 +34,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,14 +51,10 @@ class DeadlinesWaitIT {
     @AutoClose
     private final Workshop workshop = new Workshop();
 
+    @AutoClose
     private final Queues queues = new Queues(workshop);
 
     DeadlinesWaitIT() throws Exception {}
-
-    @AfterEach
-    void disconnect() throws IOException {
-        queues.close();
-    }
 
     /** An offer becomes binding after its sleep, unless it is declined. A job only calls the function. */
     private static SagaDefinition<Order> offer(Consumer<String> onJob) {
@@ -236,11 +231,14 @@ class DeadlinesWaitIT {
     @Test
     void a_deadline_waits_for_a_message_that_only_the_next_release_can_read() throws Exception {
         var next = offer(job -> {}).cancelsOn(Refund.class);
-        workshop.start(service(next)).close();
         var offer = offer(job -> {});
         Warren old = workshop.start(service(offer).publishes(Refund.class));
+        workshop.start(service(next)).close();
         startAll(old, offer, "refunded", "kept");
-        workshop.publish(new Refund("refunded"));
+        old.transact(it -> {
+            old.publish(it, new Refund("refunded"));
+            return true;
+        });
         await().until(() -> !workshop.texts("select id from outbox where said_at > now()")
                 .isEmpty());
 

@@ -70,6 +70,7 @@ class DeciderDeadlinesIT {
     }
 
     @Test
+    @SuppressWarnings("try")
     void after_downtime_a_backlog_comes_before_a_deadline_that_is_not_extended() throws Exception {
         try (var workshop = new Workshop();
                 var queues = new Queues(workshop)) {

@@ -47,6 +47,7 @@ class FrozenThreadsIT {
         NEEDED.put("settlement", "queue workshop.events has not been handled");
         NEEDED.put("dead-letters", "queue workshop.events.dead has not been handled");
         NEEDED.put("batches", "deadline");
+        NEEDED.put("deadline-barrier", "a deadline has been overdue");
         NEEDED.put("repeats", "recurring events have not been scheduled");
         NEEDED.put("pauses", "the pauses of handlers have not been read");
         NEEDED.put("queue-depths", "the broker has not reported the depth");

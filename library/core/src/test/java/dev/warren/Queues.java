@@ -54,7 +54,7 @@ final class Queues implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        connection.close();
+    public void close() {
+        connection.abort();
     }
 }

@@ -54,6 +54,9 @@ final class BatchExecution<I, S> {
      * or refused. Waits for the database as long as that takes.
      */
     void finish(List<Arrival<I, S>> batch) throws InterruptedException {
+        if (!watch.expectsDeadlines()) {
+            deadlines.noneIsNear();
+        }
         boolean due = watch.expectsDeadlines() && deadlines.areDue(machine.now());
         var together =
                 batch.stream().filter(it -> !BatchTransaction.isSuspect(it)).toList();

@@ -41,6 +41,13 @@ final class Deadlines<I, S> {
         this.interval = new Every(interval);
     }
 
+    /** Ends the barrier's rounds, because another instance may have decided their deadlines. */
+    void noneIsNear() {
+        if (barrier != null) {
+            barrier.request(Set.of());
+        }
+    }
+
     boolean areDue(Instant now) {
         isIntervalOver = interval.isDue(now);
         boolean areDue = isIntervalOver || hasBarrierMoved;

@@ -75,6 +75,10 @@ final class QueueProgress {
         Position consumer = consumer().orElse(null);
         if (consumer == null) {
             obstacle = "it is paused or not consumed in this instance";
+            if (!deliveries.oldest(queue).isEmpty()) {
+                // The broker still counts this consumer, and the other instances have to wait for it.
+                reports.exchange(queue, Report.NONE, 0);
+            }
             return;
         }
         obstacle = "its earlier messages are not handled yet";

@@ -100,6 +100,8 @@ class RetentionIT {
                         "dead_letter_audit",
                         "redrives",
                         "warren_sagas",
+                        "warren_consumers",
+                        "warren_returning_messages",
                         "warren_saga_audit",
                         "warren_console_audit");
     }
