@@ -86,8 +86,8 @@ class DeadlinesWaitIT {
     }
 
     private static void awaitStall(Warren warren, String text) {
-        await().untilAsserted(
-                        () -> assertThat((String) warren.health().get("progress")).contains(text));
+        await().untilAsserted(() ->
+                assertThat((String) warren.health().get("progress")).contains(text));
     }
 
     @Test
@@ -100,7 +100,8 @@ class DeadlinesWaitIT {
                                 .remind(ofMinutes(4), Note.class, it -> new Note(it.id()))
                                 .timeout(ofMinutes(5)));
         var offer = offer(job -> {});
-        Warren warren = workshop.start(service(invoice).saga(offer).on(Note.class, (it, tx) -> reminded.add(it.name())));
+        Warren warren =
+                workshop.start(service(invoice).saga(offer).on(Note.class, (it, tx) -> reminded.add(it.name())));
         startAll(warren, invoice, "paid", "unpaid");
         startAll(warren, offer, "other");
         warren.pause("saga.invoice");
@@ -208,8 +209,8 @@ class DeadlinesWaitIT {
         workshop.publish(new Step("held", 1), new Step("held", 2), new Step("parked", 1));
         var letters = workshop.awaitDeadLetters(2);
         workshop.publish(new Job("retried"));
-        await().until(() -> !workshop.texts("select id from outbox where said_at > now()")
-                .isEmpty());
+        await().until(() ->
+                !workshop.texts("select id from outbox where said_at > now()").isEmpty());
 
         expire();
 
@@ -239,8 +240,8 @@ class DeadlinesWaitIT {
             old.publish(it, new Refund("refunded"));
             return true;
         });
-        await().until(() -> !workshop.texts("select id from outbox where said_at > now()")
-                .isEmpty());
+        await().until(() ->
+                !workshop.texts("select id from outbox where said_at > now()").isEmpty());
 
         expire();
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class DeciderDeadlinesIT {
 
     /** Stores each input in the table {@code done}, and has one deadline until that is stored too. */
-    private record Log(Instant deadline) implements Decider<String, String, String, Void>, States<String, String, String> {
+    private record Log(Instant deadline)
+            implements Decider<String, String, String, Void>, States<String, String, String> {
 
         @Override
         public String toInput(Object event, long sequence) {

@@ -47,6 +47,7 @@ sealed interface Arrival<I, S> {
         Event(IncomingEvent incoming, I input) {
             this(incoming, input, false);
         }
+
         @Override
         public Span span() {
             return incoming.span();

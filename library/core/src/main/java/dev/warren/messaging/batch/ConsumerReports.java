@@ -38,7 +38,8 @@ record ConsumerReports(DataSource database, UUID instance) {
         /** Returns what holds for both consumers. */
         Report and(Report other) {
             return new Report(
-                    since.isAfter(other.since) ? since : other.since, until.isBefore(other.until) ? until : other.until);
+                    since.isAfter(other.since) ? since : other.since,
+                    until.isBefore(other.until) ? until : other.until);
         }
 
         boolean isEmpty() {

@@ -140,7 +140,8 @@ final class QueueProgress {
         Target own = reached;
         Report all = own == null ? Report.NONE : new Report(own.since(), own.at());
         int expected = (own == null ? current : own).consumers() - 1;
-        List<Report> others = expected > 0 || current.consumers() > 1 ? reports.exchange(queue, all, expected) : List.of();
+        List<Report> others =
+                expected > 0 || current.consumers() > 1 ? reports.exchange(queue, all, expected) : List.of();
         hasSilentConsumer = others.size() < expected;
         if (hasSilentConsumer && !all.isEmpty()) {
             all = new Report(all.since(), all.until().minus(ConsumerReports.SILENCE));

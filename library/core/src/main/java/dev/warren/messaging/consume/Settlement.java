@@ -133,7 +133,9 @@ final class Settlement {
         });
     }
 
-    private void store(Source source, Failure failure, Outcome.@Nullable Failed failed, Optional<ReturningMessage> returning) throws AbandonedException {
+    private void store(
+            Source source, Failure failure, Outcome.@Nullable Failed failed, Optional<ReturningMessage> returning)
+            throws AbandonedException {
         String stackTrace = failed == null ? null : failed.stackTrace();
         Copy copy = copies.store(source, failure, stackTrace);
         if (returning.isPresent()) {

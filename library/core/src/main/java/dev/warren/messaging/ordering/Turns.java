@@ -177,12 +177,14 @@ public record Turns(Participant participant, @Nullable String handler) {
      * @param types from {@link #types}
      */
     @ApiStatus.Internal
-    public boolean holdLocked(Connection transaction, UUID id, Delivery delivery, Map<String, Instant> types, Instant now)
+    public boolean holdLocked(
+            Connection transaction, UUID id, Delivery delivery, Map<String, Instant> types, Instant now)
             throws SQLException {
         Map<String, Instant> since = orderedTypes(types);
         var before = predecessor(delivery.properties(), since).orElse(null);
         if (before == null
-                || !isToCome(standing(transaction, before), mayStillArrive(before, delivery.properties(), since, now))) {
+                || !isToCome(
+                        standing(transaction, before), mayStillArrive(before, delivery.properties(), since, now))) {
             return false;
         }
         store(transaction, id, recipient().inboxId(before.id()), delivery, now);
