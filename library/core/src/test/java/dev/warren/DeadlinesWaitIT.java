@@ -5,6 +5,7 @@ import static dev.warren.Orders.find;
 import static dev.warren.Orders.saga;
 import static dev.warren.Orders.start;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -204,9 +205,13 @@ class DeadlinesWaitIT {
                     return new Order(order.id(), "updated");
                 })
                 .sleep("cooling-off", ofMinutes(5));
-        Warren warren = workshop.start(service(offer));
+        Warren warren = workshop.start(service(offer).set("messaging.deadline-interval", ofMillis(10)));
         startAll(warren, offer, "retried", "held", "parked", "other");
+        warren.pause("saga.offer");
         workshop.publish(new Step("held", 1), new Step("held", 2), new Step("parked", 1));
+        var steps = queues.take(QUEUE, 3);
+        queues.put(QUEUE, steps);
+        warren.resume("saga.offer");
         var letters = workshop.awaitDeadLetters(2);
         workshop.publish(new Job("retried"));
         await().until(() ->
@@ -216,6 +221,11 @@ class DeadlinesWaitIT {
 
         awaitPosition(warren, "offer", "other", "COMPLETED");
         awaitPosition(warren, "offer", "parked", "COMPLETED");
+        // It is in the inbox until its batch holds it again, and that batch looks for deadlines too.
+        String returns = "select max(returns_at) from warren_returning_messages";
+        var before = workshop.texts(returns);
+        queues.put(QUEUE, steps.subList(1, 2));
+        await().until(() -> !workshop.texts(returns).equals(before));
         assertThat(workshop.texts("select key from warren_sagas where status = 'RUNNING'"))
                 .containsExactlyInAnyOrder("retried", "held");
         isBroken.set(false);

@@ -68,10 +68,11 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
     Fold<K, S, I, F> store(Connection transaction, List<Arrival<I, S>> batch, int room, Instant now)
             throws SQLException {
         var states = service.states();
+        // First, or a retry in this batch would be in the inbox and release its deadline although it fails again.
+        List<Arrival<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
         var fresh = database.inbox().deferInsert(transaction, inboxIds(batch), now);
         var arrivals =
                 new ArrayList<>(states.isPipelined() ? batch : withoutDuplicates(batch, fresh.get(), duplicate -> {}));
-        List<Arrival<I, S>> due = room > 0 ? deadlines.find(transaction, now, room) : List.of();
         arrivals.addAll(due);
         var inputs = arrivals.stream().map(Arrival::input).toList();
         // Otherwise a new inbox row has started the lease. Asking would cost a pipelined batch a round trip.

@@ -151,7 +151,8 @@ final class DeadlineBarrier {
     }
 
     private void advance(Set<QueueProgress> wanted, BiConsumer<String, Instant> handledUntil) {
-        if (!wanted.isEmpty()) {
+        // Its acknowledgements would otherwise wait for those of later messages.
+        if (rounds.containsKey(DECIDER)) {
             deliveries.acknowledge();
         }
         wanted.forEach(it -> attempt(it::advance));
