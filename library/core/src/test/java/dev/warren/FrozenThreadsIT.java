@@ -47,6 +47,7 @@ class FrozenThreadsIT {
         NEEDED.put("settlement", "queue workshop.events has not been handled");
         NEEDED.put("dead-letters", "queue workshop.events.dead has not been handled");
         NEEDED.put("batches", "deadline");
+        NEEDED.put("deadline-barrier", "a deadline has been overdue");
         NEEDED.put("repeats", "recurring events have not been scheduled");
         NEEDED.put("pauses", "the pauses of handlers have not been read");
         NEEDED.put("queue-depths", "the broker has not reported the depth");
@@ -59,7 +60,7 @@ class FrozenThreadsIT {
 
     /** They only observe or repair, or another thread takes over. */
     private static final String DISPENSABLE = "publisher|heartbeat|clock|cleaning|handler-timer|retry-queues"
-            + "|held-events|workshop-publishes-.*|socket-watchdog|database-watchdog|policies|journal-age";
+            + "|held-events|workshop-publishes-.*|socket-watchdog|database-watchdog|policies|journal-age|recovery";
 
     private static final String NOT_THE_ENGINE = "main|application|HikariPool.*|pool-.*|PostgreSQL.*|ForkJoinPool.*"
             + "|HttpClient.*|VirtualThread.*|Common-Cleaner|Cleaner.*|.*-Poller|logback.*";

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.States;
 import dev.warren.messaging.batch.BatchTooLargeException;
+import dev.warren.messaging.batch.RoutedDeadlines;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.StorableText;
 import dev.warren.messaging.database.TransactionLease;
@@ -24,11 +25,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Loads and stores the instances of all sagas. The caller owns the transaction. Thread-safe. */
 @API(status = INTERNAL)
-public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
+public final class SagaTable implements States<SagaKey, StoredSaga, Command>, RoutedDeadlines<Command> {
 
     /** The characters of large instances that a batch may load, so that they do not exhaust the heap. */
     private static final int MOST_LARGE = 4 * 1024 * 1024;
@@ -237,6 +239,13 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command> {
     public List<Command> due(Connection connection, Instant now, int limit) throws SQLException {
         meters.countParked(connection);
         return due.find(connection, now, limit);
+    }
+
+    @Override
+    @ApiStatus.Internal
+    public Found<Command> due(Connection connection, Instant now, int limit, Function<String, Instant> handledUntil)
+            throws SQLException {
+        return due.findUnhindered(connection, now, limit, handledUntil);
     }
 
     @Override
