@@ -71,7 +71,8 @@ final class SagaSearch<T> {
 
     /** Finds the widest bounds that fit half the work again. Those searches also reach faults that lie deeper. */
     private String advice(SearchBounds bounds, Budget budget, Reduction reduction) {
-        String advice = "No lower bound lets it finish soon. Use samples with fewer items and alternatives, or raise maxStates(…).";
+        String advice =
+                "No lower bound lets it finish soon. Use samples with fewer items and alternatives, or raise maxStates(…).";
         work = budget.work() / 2;
         for (SearchBounds narrower : bounds.narrower(model)) {
             try {
@@ -89,7 +90,7 @@ final class SagaSearch<T> {
         SagaInput.Start start = samples.start();
         var decider = SagaDeciders.of(saga.limitRetries(bounds.retries()));
         var source = new StepAnswers.Source(decider, start, samples.replies(), samples.results());
-        var data = new DataChecks(rules.codec());
+        var data = new DataChecks(rules.codec(), new WorkMeter(model));
         var inputs = inputs(source, data);
         model.steps().forEach(source::answers);
         ReplyMatching.check(model, model.type().cast(start.data()), start.key(), samples.replies());
@@ -113,7 +114,7 @@ final class SagaSearch<T> {
         var limits = new ArrayList<>(bounds.describe(model, mayBeCancelled));
         var explorer = new Explorer<>("Saga " + saga.name(), space, limits, assumptions());
         var found = explorer.explore(budget);
-        work += explorer.work();
+        work += space.work();
         if (reduction == Reduction.COVERED_STATES_AND_REASONS
                 && checks.reasons().mayMatter()) {
             return search(bounds, budget, Reduction.COVERED_STATES);
@@ -125,8 +126,8 @@ final class SagaSearch<T> {
         }
         checks.steps().neverRun().forEach(step -> limits.add("Step %s never ran with these samples.".formatted(step)));
         updates.withoutEffect()
-                .forEach(event -> limits.add(
-                        "%s never changed the data with these samples.".formatted(event.getSimpleName())));
+                .forEach(event ->
+                        limits.add("%s never changed the data with these samples.".formatted(event.getSimpleName())));
         return new Verification(
                 found.name(), found.states(), found.transitions(), found.statesAtBound(), limits, found.assumptions());
     }
