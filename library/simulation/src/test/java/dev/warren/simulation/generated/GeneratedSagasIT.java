@@ -3,79 +3,90 @@ package dev.warren.simulation.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.simulation.SagaVerifier;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sagas that the verifier accepts end correctly on a real broker and database. {@code -Dwarren.long=true} runs 1,000
- * definitions, and {@code -Dwarren.seed} repeats the definitions and the participants' behaviour, but not the timing.
+ * Generated sagas end correctly on a real broker and database. {@code -Dwarren.long=true} runs 1,000 definitions, in
+ * which every pair of features must meet. {@code -Dwarren.seed} repeats the definitions and the participants' behaviour,
+ * but not the timing.
  */
 @Tag("slow")
 class GeneratedSagasIT {
 
-    private static final int PER_ROUND = 20;
-    private static final int ROUNDS = Integer.getInteger("warren.rounds", Boolean.getBoolean("warren.long") ? 50 : 1);
+    private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
+    private static final int FAMILIES_PER_ROUND = IS_LONG ? 25 : 12;
+    private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
     private static final int ROUNDS_AT_ONCE = 3;
 
     private final long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
+    private final Report report = new Report();
 
     @Test
     void every_accepted_saga_ends_as_its_participants_tables_say() throws Exception {
         System.out.printf("Repeat this run with -Dwarren.seed=%s%n", seed);
-        var rounds = LongStream.range(seed, seed + ROUNDS)
-                .<Callable<List<Long>>>mapToObj(it -> () -> run(it))
-                .toList();
-        long completed = 0;
-        long failed = 0;
+        var rounds = new ArrayList<Future<?>>();
         try (var threads = Executors.newFixedThreadPool(ROUNDS_AT_ONCE)) {
-            for (var round : threads.invokeAll(rounds)) {
-                completed += round.get().getFirst();
-                failed += round.get().getLast();
+            for (long round = seed; round < seed + ROUNDS; round++) {
+                long itsSeed = round;
+                rounds.add(threads.submit(() -> run(itsSeed)));
             }
         }
-        System.out.printf(
-                "%s definitions: %s instances completed, %s were compensated%n", ROUNDS * PER_ROUND, completed, failed);
-        assertThat(List.of(completed, failed))
-                .as("both outcomes occur with seed %s", seed)
-                .allMatch(it -> it > 0);
+        System.out.print(report);
+        for (var round : rounds) {
+            round.get();
+        }
+        assertThat(report.examplesOfFaults()).as("faults with seed %s", seed).isEmpty();
+        assertThat(report.counted()).contains(Audit.COMPLETED, Audit.COMPENSATED);
+        if (IS_LONG) {
+            assertThat(report.missingPairs()).as("pairs that have not met").isEmpty();
+            assertThat(report.checkedRules()).containsExactlyInAnyOrder(Rule.values());
+        }
     }
 
-    private static List<Long> run(long seed) {
-        var random = new Random(seed);
-        var plans = IntStream.iterate(0, it -> it + 1)
-                .mapToObj(it -> Plan.generate("saga" + it, random))
-                .filter(GeneratedSagasIT::isAccepted)
-                .limit(PER_ROUND)
+    private void run(long seed) {
+        var planner = new Planner(seed, GeneratedSagasIT::isAccepted);
+        var families = Stream.generate(() -> new Family(List.of(planner.next(), planner.next())))
+                .limit(FAMILIES_PER_ROUND)
                 .toList();
-        try (var round = new Round(plans, seed)) {
-            return round.run();
+        try (var systems = new Systems(families, seed)) {
+            new Round(families, systems, seed).run(report);
         } catch (Exception | AssertionError e) {
             System.out.printf("The round with seed %s failed: %s%n", seed, e);
             throw new AssertionError("Repeat the failed round with -Dwarren.seed=" + seed, e);
         }
     }
 
+    /** The verifier gets no updates: it rightly reports those that can come too late, which are to be run here. */
     private static boolean isAccepted(Plan plan) {
-        boolean isComplete = plan.parts().stream().noneMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
+        var extras = EnumSet.copyOf(plan.extras());
+        extras.removeAll(EnumSet.range(Feature.UPDATE, Feature.EXTENDING_UPDATE));
+        var steps = new Plan(plan.name(), plan.stages(), extras, 0, Plan.Content.NOTHING, Plan.Change.NONE);
         try {
-            SagaVerifier.of(plan.oldRelease(), new Order.Old("order-1", true, List.of()))
-                    .faultySteps(1)
-                    .verify();
-            SagaVerifier.of(plan.newRelease(), new Order.New("order-1", true, List.of(), "WINTER"))
-                    .faultySteps(1)
-                    .verify();
+            // The releases differ only in their last step, so each plan is verified in one of them.
+            Release<?> release = plan.name().hashCode() % 2 == 0 ? Release.FIRST : Release.SECOND;
+            verify(steps, release);
         } catch (AssertionError fault) {
-            assertThat(isComplete)
+            assertThat(plan.parts())
                     .as("the verifier rejects %s: %s", plan, fault)
-                    .isFalse();
+                    .anyMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
             return false;
         }
         return true;
+    }
+
+    private static <T extends Order> void verify(Plan plan, Release<T> release) {
+        String key = new Terms(1, true, Customers.LONG_NAP, Instant.EPOCH).key();
+        SagaVerifier.of(release.define(plan, new Family(List.of(plan))), release.order().apply(key))
+                .faultySteps(1)
+                .verify();
     }
 }

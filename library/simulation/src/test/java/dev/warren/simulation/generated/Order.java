@@ -1,45 +1,46 @@
 package dev.warren.simulation.generated;
 
-import java.util.List;
-import java.util.stream.Stream;
+import java.time.Duration;
+import java.time.Instant;
 
 /** The data of a generated saga, in two releases. The second has added a field. */
 sealed interface Order {
 
+    Duration EXTENSION = Duration.ofSeconds(1);
+
     String key();
 
-    /** Whether the conditional steps run. */
-    boolean extra();
-
-    List<String> receipts();
+    Basket basket();
 
     String voucher();
 
-    Order with(String receipt);
+    Order with(Basket basket);
 
-    record Old(String key, boolean extra, List<String> receipts) implements Order {
+    default boolean wantsExtras() {
+        return Terms.of(key()).extra() || basket().wasExtended();
+    }
+
+    default Instant wakesAt() {
+        Terms terms = Terms.of(key());
+        return terms.orderedAt().plus(terms.nap()).plus(basket().wasExtended() ? EXTENSION : Duration.ZERO);
+    }
+
+    record Old(String key, Basket basket) implements Order {
         @Override
         public String voucher() {
             return null;
         }
 
         @Override
-        public Old with(String receipt) {
-            return new Old(
-                    key,
-                    extra,
-                    Stream.concat(receipts.stream(), Stream.of(receipt)).toList());
+        public Old with(Basket next) {
+            return new Old(key, next);
         }
     }
 
-    record New(String key, boolean extra, List<String> receipts, String voucher) implements Order {
+    record New(String key, Basket basket, String voucher) implements Order {
         @Override
-        public New with(String receipt) {
-            return new New(
-                    key,
-                    extra,
-                    Stream.concat(receipts.stream(), Stream.of(receipt)).toList(),
-                    voucher);
+        public New with(Basket next) {
+            return new New(key, next, voucher);
         }
     }
 }

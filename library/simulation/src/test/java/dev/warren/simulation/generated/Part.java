@@ -1,30 +1,41 @@
 package dev.warren.simulation.generated;
 
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
-
-import dev.warren.messaging.Retries;
-import dev.warren.saga.StepBuilder;
-import dev.warren.simulation.generated.Messages.Perform;
-import dev.warren.simulation.generated.Messages.Undo;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Random;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.Set;
 
 /**
  * A generated step.
  *
- * @param position selects its replies
+ * @param replies selects the classes of its replies
  */
-record Part(String name, int position, Action action, Compensation compensation, Construct construct, int retries) {
+record Part(
+        String name,
+        int replies,
+        Action action,
+        Shape shape,
+        Compensation compensation,
+        boolean isConditional,
+        boolean reminds,
+        int retries) {
 
     enum Action {
-        ASK,
-        NOTIFY,
+        COMMAND,
+        NOTIFICATION,
+        CALL,
         WAIT,
-        CALL
+        NO_TIMEOUT,
+        SLEEP,
+        SLEEP_UNTIL
+    }
+
+    enum Shape {
+        PLAIN,
+        LIST,
+        LOOP,
+        ALTERNATIVE,
+        CONTINUES_ON_TIMEOUT,
+        PIVOT
     }
 
     enum Compensation {
@@ -36,103 +47,56 @@ record Part(String name, int position, Action action, Compensation compensation,
         FORGOTTEN
     }
 
-    enum Construct {
-        NONE,
-        CONDITION,
-        FOR_EACH,
-        LOOP,
-        ALTERNATIVE,
-        CONTINUES_ON_TIMEOUT,
-        PIVOT
+    boolean isSleep() {
+        return action == Action.SLEEP || action == Action.SLEEP_UNTIL;
     }
 
-    static Part generate(int position, boolean sharesReplies, boolean onlyWaits, boolean isLast, Random random) {
-        Action action = onlyWaits
-                ? Action.WAIT
-                : pick(random, List.of(Action.ASK, Action.ASK, Action.CALL, Action.CALL, Action.NOTIFY));
-        var constructs = new ArrayList<>(
-                List.of(Construct.NONE, Construct.NONE, Construct.NONE, Construct.NONE, Construct.CONDITION));
-        if (action == Action.ASK || action == Action.CALL) {
-            constructs.addAll(
-                    List.of(Construct.FOR_EACH, Construct.LOOP, Construct.ALTERNATIVE, Construct.CONTINUES_ON_TIMEOUT));
-            constructs.addAll(isLast ? List.of(Construct.PIVOT, Construct.PIVOT) : List.of());
-        }
-        Construct construct = pick(random, constructs);
-        var compensations = List.of(Compensation.values());
-        Compensation compensation = switch (construct) {
-            case LOOP, PIVOT -> Compensation.NOT_NEEDED;
-            case ALTERNATIVE, CONTINUES_ON_TIMEOUT -> pick(random, compensations.subList(0, 3));
-            case NONE, CONDITION, FOR_EACH ->
-                onlyWaits
-                        ? Compensation.NOT_NEEDED
-                        : pick(random, compensations.subList(0, random.nextInt(5) == 0 ? 5 : 4));
-        };
-        return new Part(
-                "s" + position, sharesReplies ? 0 : position, action, compensation, construct, random.nextInt(3));
+    boolean isAnswered() {
+        return action == Action.COMMAND || action == Action.CALL;
     }
 
-    private static <T> T pick(Random random, List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+    boolean mayBeGivenUp() {
+        return shape == Shape.ALTERNATIVE || shape == Shape.CONTINUES_ON_TIMEOUT;
     }
 
     boolean mayBeParallel() {
-        return construct == Construct.NONE
-                || construct == Construct.CONDITION
-                || construct == Construct.CONTINUES_ON_TIMEOUT;
+        return !isSleep() && (shape == Shape.PLAIN || shape == Shape.CONTINUES_ON_TIMEOUT);
+    }
+
+    Part withoutCompensation() {
+        return new Part(name, replies, action, shape, Compensation.NOT_NEEDED, isConditional, reminds, retries);
     }
 
     /** Returns the names under which the participant knows its items, iterations or alternatives. */
     List<String> requests() {
-        return switch (construct) {
-            case FOR_EACH, LOOP -> List.of(name + "[1]", name + "[2]");
+        return switch (shape) {
+            case LIST -> List.of(name + "[1]", name + "[2]", name + "[3]");
+            case LOOP -> List.of(name + "[1]", name + "[2]");
             case ALTERNATIVE -> List.of(name, name + "-else");
-            case NONE, CONDITION, CONTINUES_ON_TIMEOUT, PIVOT -> List.of(name);
+            case PLAIN, CONTINUES_ON_TIMEOUT, PIVOT -> List.of(name);
         };
     }
 
-    /** @param with adds a receipt to the data */
-    <T> void describe(
-            StepBuilder<T> step,
-            String saga,
-            Function<T, Order> order,
-            Function<T, String> request,
-            BiFunction<T, String, T> with) {
-        var replies = Messages.REPLIES.get(position);
-        Function<T, Perform> perform = it -> new Perform(order.apply(it).key(), saga, request.apply(it));
-        Function<T, Undo> undo = it -> new Undo(order.apply(it).key(), saga, request.apply(it));
-        Retries schedule = retries == 0 ? Retries.NONE : Retries.times(retries, ofMillis(100));
-        Retries untilUndone = Retries.times(100, ofMillis(200));
-        step.timeout(Plan.TIMEOUT);
-        var unused = switch (action) {
-            case ASK ->
-                step.publish(Perform.class, perform)
-                        .completesOn(replies.doneType(), (it, done) -> with.apply(it, done.receipt()))
-                        .failsOn(replies.refusedType())
-                        .retries(schedule)
-                        .remind(
-                                ofSeconds(1),
-                                Messages.Reminder.class,
-                                it -> new Messages.Reminder(order.apply(it).key()));
-            case NOTIFY -> step.publish(Perform.class, perform);
-            case WAIT -> step.completesOn(Messages.Arrived.class);
-            case CALL ->
-                step.call(Plan.PERFORM, perform, with::apply).retries(schedule.except(IllegalArgumentException.class));
-        };
-        unused = switch (compensation) {
-            case EVENT -> step.compensate(Undo.class, undo);
-            case CONFIRMED_EVENT ->
-                step.compensate(Undo.class, undo)
-                        .compensatedOn(replies.undoneType())
-                        .compensationRetries(untilUndone);
-            case CALL -> step.compensate(Plan.UNDO, undo).compensationRetries(untilUndone);
-            case NOT_NEEDED -> step.noCompensation();
-            case FORGOTTEN -> step;
-        };
-        unused = switch (construct) {
-            case CONDITION -> step.when(it -> order.apply(it).extra());
-            case CONTINUES_ON_TIMEOUT -> step.continuesOnTimeout(it -> it);
-            case PIVOT -> step.pivot();
-            case NONE, FOR_EACH, LOOP, ALTERNATIVE -> step;
-        };
+    Set<Feature> features() {
+        var features = EnumSet.of(Feature.valueOf(action.name()));
+        if (shape != Shape.PLAIN) {
+            features.add(Feature.valueOf(shape.name()));
+        }
+        if (compensation == Compensation.CONFIRMED_EVENT) {
+            features.add(Feature.CONFIRMED_COMPENSATION);
+        }
+        if (compensation == Compensation.CALL) {
+            features.add(Feature.COMPENSATING_CALL);
+        }
+        if (isConditional) {
+            features.add(Feature.CONDITION);
+        }
+        if (reminds) {
+            features.add(Feature.REMINDER);
+        }
+        if (retries > 0) {
+            features.add(Feature.RETRIES);
+        }
+        return features;
     }
 }

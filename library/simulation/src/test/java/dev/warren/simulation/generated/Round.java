@@ -1,173 +1,141 @@
 package dev.warren.simulation.generated;
 
-import static java.time.Duration.ofMillis;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.local.Await;
-import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
-import dev.warren.local.TestVhost;
-import dev.warren.messaging.database.Sql;
-import dev.warren.saga.SagaDefinition;
+import dev.warren.simulation.generated.Customers.Purchase;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.function.Function;
-import javax.sql.DataSource;
+import java.util.Set;
 
-/** Runs some sagas together, all on the same keys, through a crash, a rolling release and a broker outage. */
-final class Round implements AutoCloseable {
+/**
+ * Takes the instances of many sagas through a pause, a crash, a rolling release, a broker outage, and downtime that
+ * ends with changed definitions. New instances start before each of these, and older ones run on through them.
+ */
+final class Round {
 
-    private final TestVhost vhost = TestBroker.freshVhost();
-    private final TestDatabase tables = TestDatabase.fresh();
-    private final HikariDataSource sagas = (HikariDataSource) tables.pool();
-    private final HikariDataSource partners =
-            (HikariDataSource) TestDatabase.fresh().pool();
-    private final List<AutoCloseable> running = new ArrayList<>();
-    private final List<Ledger.Started> started = new ArrayList<>();
-    private final Participants participants;
+    private final Timeline timeline = new Timeline();
+    private final List<Family> families;
+    private final Systems systems;
+    private final long seed;
     private final Random random;
-    private int keys;
+    private Customers customers;
 
-    Round(List<Plan> plans, long seed) {
-        sagas.setMaximumPoolSize(1);
-        partners.setMaximumPoolSize(6);
-        var byName = new TreeMap<String, Plan>();
-        plans.forEach(it -> byName.put(it.name(), it));
-        participants = new Participants(partners, byName, seed);
+    Round(List<Family> families, Systems systems, long seed) {
+        this.families = families;
+        this.systems = systems;
+        this.seed = seed;
         random = new Random(seed);
     }
 
-    /** Returns the number of instances that completed, and of those that failed. */
-    List<Long> run() throws Exception {
-        Sql.transact(partners, it -> Sql.update(it, Participants.TABLES));
-        Warren partner =
-                participants.service().broker(vhost.amqpUri().toString()).start();
-        running.add(partner);
-        partner.awaitBroker(Await.LIMIT);
-        var crashing = start(Plan::oldRelease);
-        var old = start(Plan::oldRelease);
-        order(crashing, false, partner);
-        order(old, false, partner);
-        awaitProgress(random.nextInt(10));
-        crashing.crash();
+    void run(Report report) throws Exception {
+        var crashing = systems.start(Release.FIRST, Set.of());
+        var old = systems.start(Release.FIRST, Set.of());
+        Warren partner = systems.startPartner();
+        customers = new Customers(families, partner, seed);
 
-        var next = start(Plan::newRelease);
-        order(next, true, partner);
-        order(old, false, partner);
-        order(next, true, partner);
-        awaitProgress(random.nextInt(30));
-        interruptBroker(old, next, partner);
-        await().until(() -> count(partners, "endings where voucher is not null") > 0);
+        Instant began = Instant.now();
+        pause(crashing, old);
+        crash(crashing);
+        timeline.endsNow(Feature.TWO_INSTANCES, began);
+
+        var next = systems.start(Release.SECOND, Set.of());
+        rollOut(old, next);
+        stop(next);
+
+        Set<String> refused = systems.refusals(Release.THIRD);
+        var last = systems.start(Release.THIRD, refused);
+        customers.catchUp();
+        systems.awaitEnd(last.warren, partner);
+        new Audit(report, timeline, refused, seed).check(systems, families, customers.all);
+    }
+
+    private void pause(SagaProcess first, SagaProcess second) throws Exception {
+        var running = orderAndLetRun(first);
+        first.pause();
+        second.pause();
+        Instant began = Instant.now();
+        customers.changeTheirMinds(running);
+        customers.changeTheirMinds(customers.order(second));
+        awaitDeadlines();
+        timeline.endsNow(Feature.PAUSE, began);
+        first.resume();
+        second.resume();
+        customers.catchUp();
+    }
+
+    private void crash(SagaProcess process) throws Exception {
+        customers.changeTheirMinds(orderAndLetRun(process));
+        Instant began = Instant.now();
+        process.crash();
+        timeline.endsNow(Feature.CRASH, began);
+    }
+
+    private void rollOut(SagaProcess old, SagaProcess next) throws Exception {
+        Instant began = Instant.now();
+        var ofOld = customers.order(old);
+        var ofNext = orderAndLetRun(next);
+        customers.changeTheirMinds(ofOld);
+        customers.changeTheirMinds(ofNext);
+        customers.cancelSome(ofOld, next);
+        interruptBroker(old, next);
+        customers.catchUp();
+        await().until(() -> Systems.count(systems.partners, "endings where voucher is not null") > 0);
+        timeline.endsNow(Feature.ROLLING_RELEASE, began);
         old.warren.close();
-
-        awaitEnd(next.warren, partner);
-        assertThat(new Ledger(partners).wrongOutcomes(started)).isEmpty();
-        assertThat(count(sagas, "dead_letters") + count(partners, "dead_letters"))
-                .as("dead letters")
-                .isZero();
-        return List.of(count(partners, "endings where completed"), count(partners, "endings where not completed"));
-    }
-
-    private SagaProcess start(Function<Plan, SagaDefinition<?>> release) throws InterruptedException {
-        var process = new SagaProcess(tables, vhost, participants, release);
-        running.add(process);
-        return process;
-    }
-
-    private void order(SagaProcess process, boolean isNew, Warren partner) throws SQLException {
-        String key = "order-" + keys++;
-        boolean extra = random.nextBoolean();
-        var before = new Order.Old(key, extra, List.of());
-        var after = new Order.New(key, extra, List.of(), "WINTER");
-        process.warren.transact(it -> {
-            for (Plan plan : participants.plans().values()) {
-                started.add(new Ledger.Started(plan, isNew ? after : before));
-                assertThat(
-                                isNew
-                                        ? process.warren.startSaga(it, plan.newRelease(), after)
-                                        : process.warren.startSaga(it, plan.oldRelease(), before))
-                        .isTrue();
-            }
-            return key;
-        });
-        boolean arrives = random.nextInt(5) > 0;
-        partner.transact(it -> {
-            partner.publish(it, new Messages.Touched(key));
-            partner.publish(it, new Messages.Certain(key));
-            if (arrives) {
-                partner.publish(it, new Messages.Arrived(key));
-            }
-            return key;
-        });
-        Plan cancelled = started.get(
-                        started.size() - 1 - random.nextInt(participants.plans().size()))
-                .plan();
-        if (isNew) {
-            process.warren.transact(
-                    it -> process.warren.cancelSaga(it, cancelled.newRelease(), key, "by the customer"));
-        }
-    }
-
-    private void awaitProgress(int effects) throws SQLException {
-        long before = count(partners, "effects");
-        await().pollInterval(ofMillis(10))
-                .until(() -> count(partners, "effects") >= before + effects
-                        || count(sagas, "warren_sagas where step is not null") == 0);
     }
 
     /** Half of the outages are long enough to extend the timeouts. */
-    private void interruptBroker(SagaProcess old, SagaProcess next, Warren partner) throws Exception {
+    private void interruptBroker(SagaProcess old, SagaProcess next) throws Exception {
         old.broker.cut();
         next.broker.cut();
-        order(next, true, partner);
+        Instant began = Instant.now();
+        var purchases = customers.order(next);
+        customers.changeTheirMinds(purchases);
+        customers.cancelSome(purchases, next);
         String silence =
                 "publishing where last_at < now() - interval '%s seconds'".formatted(random.nextBoolean() ? 6 : 0);
-        await().until(() -> count(sagas, silence) == 1);
+        await().until(() -> Systems.count(systems.sagas, silence) == 1);
+        timeline.endsNow(Feature.BROKER_OUTAGE, began);
         old.broker.restore();
         next.broker.restore();
+        next.warren.awaitBroker(Await.LIMIT);
     }
 
-    /** A late answer can reopen a saga, so it has ended only after a pass in which no message was handled. */
-    private void awaitEnd(Warren service, Warren partner) throws Exception {
-        long handled;
-        do {
-            handled = count(sagas, "inbox") + count(partners, "inbox");
-            await().until(() -> service.sagas().waiting(), List::isEmpty);
-            service.awaitIdle(Await.LIMIT);
-            partner.awaitIdle(Await.LIMIT);
-            await().until(() -> count(sagas, "outbox") + count(partners, "outbox") == 0);
-        } while (handled != count(sagas, "inbox") + count(partners, "inbox"));
-    }
-
-    private static long count(DataSource database, String rows) throws SQLException {
-        return Sql.select(database, "select count(*) from " + rows, row -> row.number("count"))
-                .getFirst();
-    }
-
-    @Override
-    public void close() throws InterruptedException, ExecutionException {
-        try (vhost;
-                sagas;
-                partners;
-                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var closing = running.stream()
-                    .<Callable<Object>>map(it -> () -> {
-                        it.close();
-                        return it;
-                    })
-                    .toList();
-            for (var closed : threads.invokeAll(closing)) {
-                closed.get();
-            }
+    private void stop(SagaProcess process) throws Exception {
+        var running = orderAndLetRun(process);
+        var fresh = customers.order(process);
+        if (random.nextBoolean()) {
+            process.crash();
+        } else {
+            process.warren.close();
         }
+        Instant began = Instant.now();
+        customers.changeTheirMinds(running);
+        customers.changeTheirMinds(fresh);
+        awaitDeadlines();
+        timeline.endsNow(Feature.DOWNTIME, began);
+    }
+
+    /** Lets the instances get to different steps. */
+    private List<Purchase> orderAndLetRun(SagaProcess process) throws SQLException {
+        var purchases = customers.order(process);
+        letPass(Duration.ofMillis(200 + random.nextInt(1_000)));
+        return purchases;
+    }
+
+    /** Waits until every sleep, timeout and reminder that has begun is due. */
+    private void awaitDeadlines() {
+        letPass(Customers.LONG_NAP);
+    }
+
+    /** The passing of time is an input here. No check assumes that anything has happened meanwhile. */
+    private static void letPass(Duration time) {
+        Instant end = Instant.now().plus(time);
+        await().until(() -> Instant.now().isAfter(end));
     }
 }

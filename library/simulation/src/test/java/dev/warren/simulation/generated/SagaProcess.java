@@ -1,57 +1,101 @@
 package dev.warren.simulation.generated;
 
-import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.saga.SagaDefinition;
+import dev.warren.simulation.generated.Customers.Purchase;
 import java.io.IOException;
 import java.net.URI;
-import java.util.function.Function;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** One instance of the service that runs the sagas. To the broker and the database, cutting both cables is a crash. */
 final class SagaProcess implements AutoCloseable {
 
     final Cable broker;
     final Warren warren;
+    final Release<?> release;
     private final Cable database;
     private final HikariDataSource pool;
+    private final FutureTask<Object> stopping = new FutureTask<>(this::stop);
 
-    SagaProcess(
-            TestDatabase tables, TestVhost vhost, Participants participants, Function<Plan, SagaDefinition<?>> release)
-            throws InterruptedException {
+    SagaProcess(TestDatabase tables, TestVhost vhost, Deployment deployment) throws InterruptedException {
+        release = deployment.release();
         broker = new Cable(vhost.amqpUri());
         database = new Cable(URI.create(tables.jdbcUrl().substring("jdbc:".length())));
         pool = (HikariDataSource) tables.pool();
         pool.setJdbcUrl("jdbc:" + database.address());
         pool.setMaximumPoolSize(5);
         pool.setConnectionTimeout(2_000);
-        var service = Warren.service("sagas")
-                .database(pool)
-                .broker(broker.address())
-                .set("messaging.outbox.claim-age", ofSeconds(1))
-                .set("messaging.effect-concurrency", 8)
-                .effect(Plan.PERFORM.handledBy(participants::call))
-                .effect(Plan.UNDO, (undo, key) -> participants.call(undo));
-        participants.plans().values().forEach(plan -> service.saga(release.apply(plan)));
-        warren = service.start();
+        warren = deployment.service(pool).broker(broker.address()).start();
         warren.awaitBroker(Await.LIMIT);
+    }
+
+    /** Starts the instances that no event starts. */
+    void start(List<Purchase> purchases) throws SQLException {
+        warren.transact(transaction -> {
+            for (Purchase purchase : purchases) {
+                for (Plan plan : purchase.family().plans) {
+                    if (!plan.startsOnEvent()) {
+                        assertThat(start(transaction, release, plan, purchase)).isTrue();
+                    }
+                }
+            }
+            return purchases;
+        });
+    }
+
+    private <T extends Order> boolean start(Connection transaction, Release<T> with, Plan plan, Purchase purchase)
+            throws SQLException {
+        return warren.startSaga(
+                transaction,
+                with.define(plan, purchase.family()),
+                with.order().apply(purchase.terms().key()));
+    }
+
+    void cancel(Purchase purchase) throws SQLException {
+        for (Plan plan : purchase.family().plans) {
+            warren.transact(it -> warren.cancelSaga(
+                    it, release.define(plan, purchase.family()), purchase.terms().key(), "by the customer"));
+        }
+    }
+
+    void pause() throws InterruptedException {
+        for (String saga : warren.sagas().names()) {
+            warren.pause("saga." + saga);
+        }
+    }
+
+    void resume() {
+        warren.sagas().names().forEach(it -> warren.resume("saga." + it));
+    }
+
+    private Object stop() throws InterruptedException {
+        warren.close();
+        return this;
     }
 
     void crash() throws IOException {
         broker.cut();
         database.cut();
+        // It would otherwise try to reconnect until the end of the round.
+        Thread.startVirtualThread(stopping);
     }
 
     @Override
-    public void close() throws InterruptedException, IOException {
+    public void close() throws InterruptedException, IOException, ExecutionException {
         try (broker;
                 database;
                 pool) {
-            warren.close();
+            stopping.run();
+            stopping.get();
         }
     }
 }

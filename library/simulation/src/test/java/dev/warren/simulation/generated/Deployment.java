@@ -1,0 +1,33 @@
+package dev.warren.simulation.generated;
+
+import static java.time.Duration.ofSeconds;
+
+import dev.warren.Warren;
+import dev.warren.WarrenBuilder;
+import java.util.List;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/**
+ * The service that runs the sagas, in one release.
+ *
+ * @param refused the sagas that keep their previous definition, because the release check has refused the change
+ */
+record Deployment(List<Family> families, Participants participants, Release<?> release, Set<String> refused) {
+
+    WarrenBuilder service(DataSource database) {
+        var service = Warren.service("sagas")
+                .database(database)
+                .set("messaging.outbox.claim-age", ofSeconds(1))
+                .set("messaging.effect-concurrency", 32)
+                .effect(Steps.PERFORM.handledBy(participants::call))
+                .effect(Steps.UNDO, (undo, key) -> participants.call(undo, key));
+        for (Family family : families) {
+            for (Plan plan : family.plans) {
+                service.saga((refused.contains(plan.name()) ? Release.SECOND : release).define(plan, family));
+            }
+            family.declare(service);
+        }
+        return service;
+    }
+}
