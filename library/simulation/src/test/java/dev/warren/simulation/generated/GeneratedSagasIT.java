@@ -25,7 +25,7 @@ class GeneratedSagasIT {
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
     private static final int FAMILIES_PER_ROUND = IS_LONG ? 25 : 12;
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
-    private static final int ROUNDS_AT_ONCE = 3;
+    private static final int ROUNDS_AT_ONCE = 4;
 
     private final long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
     private final Report report = new Report();
@@ -44,7 +44,7 @@ class GeneratedSagasIT {
         for (var round : rounds) {
             round.get();
         }
-        assertThat(report.examplesOfFaults()).as("faults with seed %s", seed).isEmpty();
+        assertThat(report.brokenRules()).as("broken rules with seed %s; the output has examples", seed).isEmpty();
         assertThat(report.counted()).contains(Audit.COMPLETED, Audit.COMPENSATED);
         if (IS_LONG) {
             assertThat(report.missingPairs()).as("pairs that have not met").isEmpty();
@@ -59,6 +59,7 @@ class GeneratedSagasIT {
                 .toList();
         try (var systems = new Systems(families, seed)) {
             new Round(families, systems, seed).run(report);
+            System.out.printf("The round with seed %s has ended, and the run is at %s%n", seed, report.totals());
         } catch (Exception | AssertionError e) {
             System.out.printf("The round with seed %s failed: %s%n", seed, e);
             throw new AssertionError("Repeat the failed round with -Dwarren.seed=" + seed, e);

@@ -1,6 +1,5 @@
 package dev.warren.simulation.generated;
 
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,18 +10,18 @@ import java.util.function.Supplier;
 /** Collects what the rounds have checked and found. Thread-safe. */
 final class Report {
 
-    private static final int EXAMPLES_PER_RULE = 3;
+    private static final int EXAMPLES_PER_RULE = 5;
 
     private final Pairs pairs = new Pairs();
     private final Map<Rule, Integer> checks = new EnumMap<>(Rule.class);
-    private final Map<Rule, List<String>> faults = new EnumMap<>(Rule.class);
+    private final Map<Rule, Integer> faults = new EnumMap<>(Rule.class);
     private final Map<String, Integer> counts = new TreeMap<>();
 
     /** To be called only where the rule applies, so that the number of checks shows what the run has proved. */
     synchronized void check(Rule rule, boolean holds, Supplier<String> example) {
         checks.merge(rule, 1, Integer::sum);
-        if (!holds) {
-            faults.computeIfAbsent(rule, it -> new ArrayList<>()).add(rule + ": " + example.get());
+        if (!holds && faults.merge(rule, 1, Integer::sum) <= EXAMPLES_PER_RULE) {
+            System.out.printf("Fault %s: %s%n", rule, example.get());
         }
     }
 
@@ -46,10 +45,12 @@ final class Report {
         return Set.copyOf(checks.keySet());
     }
 
-    synchronized List<String> examplesOfFaults() {
-        return faults.values().stream()
-                .flatMap(it -> it.stream().limit(EXAMPLES_PER_RULE))
-                .toList();
+    synchronized Set<Rule> brokenRules() {
+        return Set.copyOf(faults.keySet());
+    }
+
+    synchronized String totals() {
+        return "%s with the faults %s".formatted(counts, faults);
     }
 
     @Override
@@ -60,7 +61,7 @@ final class Report {
                     .formatted(
                             rule,
                             checks.getOrDefault(rule, 0),
-                            faults.getOrDefault(rule, List.of()).size()));
+                            faults.getOrDefault(rule, 0)));
         }
         return text.toString();
     }

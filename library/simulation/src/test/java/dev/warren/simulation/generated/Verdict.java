@@ -4,6 +4,6 @@ package dev.warren.simulation.generated;
 record Verdict(Report report, Evidence evidence, long seed) {
 
     void check(Rule rule, boolean holds, Object subject) {
-        report.check(rule, holds, () -> "%s%n  in round %s: %s%n".formatted(subject, seed, evidence));
+        report.check(rule, holds, () -> "%s in round %s: %s".formatted(subject, seed, evidence));
     }
 }
