@@ -25,7 +25,7 @@ class GeneratedSagasIT {
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
     private static final int FAMILIES_PER_ROUND = IS_LONG ? 25 : 12;
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
-    private static final int ROUNDS_AT_ONCE = 4;
+    private static final int ROUNDS_AT_ONCE = 5;
 
     private final long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
     private final Report report = new Report();

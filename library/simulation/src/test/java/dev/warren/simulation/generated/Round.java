@@ -3,7 +3,6 @@ package dev.warren.simulation.generated;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Warren;
-import dev.warren.local.Await;
 import dev.warren.simulation.generated.Customers.Purchase;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -103,7 +102,7 @@ final class Round {
         timeline.endsNow(Feature.BROKER_OUTAGE, began);
         old.broker.restore();
         next.broker.restore();
-        next.warren.awaitBroker(Await.LIMIT);
+        next.warren.awaitBroker(Deployment.STARTUP_LIMIT);
     }
 
     private void stop(SagaProcess process) throws Exception {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
-import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.simulation.generated.Customers.Purchase;
@@ -22,12 +21,14 @@ final class SagaProcess implements AutoCloseable {
     final Cable broker;
     final Warren warren;
     final Release<?> release;
+    private final List<String> handlers;
     private final Cable database;
     private final HikariDataSource pool;
     private final FutureTask<Object> stopping = new FutureTask<>(this::stop);
 
     SagaProcess(TestDatabase tables, TestVhost vhost, Deployment deployment) throws InterruptedException {
         release = deployment.release();
+        handlers = deployment.handlers();
         broker = new Cable(vhost.amqpUri());
         database = new Cable(URI.create(tables.jdbcUrl().substring("jdbc:".length())));
         pool = (HikariDataSource) tables.pool();
@@ -35,7 +36,7 @@ final class SagaProcess implements AutoCloseable {
         pool.setMaximumPoolSize(5);
         pool.setConnectionTimeout(2_000);
         warren = deployment.service(pool).broker(broker.address()).start();
-        warren.awaitBroker(Await.LIMIT);
+        warren.awaitBroker(Deployment.STARTUP_LIMIT);
     }
 
     /** Starts the instances that no event starts. */
@@ -68,13 +69,13 @@ final class SagaProcess implements AutoCloseable {
     }
 
     void pause() throws InterruptedException {
-        for (String saga : warren.sagas().names()) {
-            warren.pause("saga." + saga);
+        for (String handler : handlers) {
+            warren.pause(handler);
         }
     }
 
     void resume() {
-        warren.sagas().names().forEach(it -> warren.resume("saga." + it));
+        handlers.forEach(warren::resume);
     }
 
     private Object stop() throws InterruptedException {
