@@ -113,6 +113,76 @@ class RecoveryWithOtherFeaturesIT {
         assertThat(warehouse.done()).containsExactlyInAnyOrder("redriven", "queued");
     }
 
+    private WarrenBuilder reporting() {
+        return warehouse
+                .service()
+                .publishes(Counted.class, Reported.class)
+                .on(Counted.class, (it, transaction) -> transaction.publish(new Reported(it.pallet())))
+                .on(Arrived.class, (it, transaction) -> transaction.publish(new Reported(it.pallet())))
+                .on(Reported.class, (it, transaction) -> Workshop.store(transaction, it.pallet()));
+    }
+
+    @Test
+    void own_events_come_once_if_the_restored_outbox_repeats_their_cause_or_the_release_adds_a_handler()
+            throws Exception {
+        Warren before = warehouse.start(reporting().publishes(Arrived.class));
+        warehouse.awaitExchanges(1);
+        before.transact(it -> before.publishAt(Instant.now().plusSeconds(2), it, new Arrived("pending")));
+        var backup = TableBackup.of(warehouse.database);
+        warehouse.publish(new Arrived("later"));
+        warehouse.awaitDone(2);
+        before.awaitIdle(Await.LIMIT);
+        before.close();
+        backup.restore(warehouse.database);
+
+        Warren restored = warehouse.start(
+                reporting().handler("added", Arrived.class, it -> it.transactional((event, transaction) -> {})));
+        warehouse.awaitDone(1);
+        restored.recovery().recover(awaitGap(restored, Cause.RESTORED).id(), "alice");
+        warehouse.awaitNoGap(restored);
+
+        assertThat(warehouse.done()).containsExactlyInAnyOrder("pending", "later");
+    }
+
+    @Test
+    void a_resumed_recovery_leaves_out_the_own_events_whose_cause_it_has_already_delivered() throws Exception {
+        Warren before = warehouse.start(reporting());
+        warehouse.awaitExchanges(1);
+        var backup = TableBackup.of(warehouse.database);
+        warehouse.publish(new Arrived("at offset 0"));
+        warehouse.awaitDone(1);
+        warehouse.publish(new Arrived("rest"));
+        warehouse.awaitDone(2);
+        before.close();
+        backup.restore(warehouse.database);
+        Warren restored = warehouse.start(reporting());
+        Gap gap = awaitGap(restored, Cause.RESTORED);
+
+        warehouse.execute("update warren_markers set gap_offset = 0");
+        restored.recovery().recover(gap.id(), "alice");
+
+        warehouse.awaitNoGap(restored);
+        assertThat(warehouse.done()).containsExactly("rest");
+    }
+
+    @Test
+    void a_release_that_moves_a_handler_to_its_own_queue_recovers_the_deleted_one() throws Exception {
+        Warren before = warehouse.start(warehouse.stock());
+        warehouse.awaitExchanges(2);
+        before.close();
+        warehouse.publish(new Arrived("queued"));
+        warehouse.add(new BrokerSetup(warehouse.vhost)).delete("queues", "stock.events");
+
+        Warren after = warehouse.start(warehouse
+                .service()
+                .handler(Arrived.class, it -> it.concurrency(2)
+                        .transactional((event, transaction) -> Workshop.store(transaction, event.pallet()))));
+
+        warehouse.awaitDone(1);
+        warehouse.awaitNoGap(after);
+        assertThat(warehouse.done()).containsExactly("queued");
+    }
+
     @Test
     void a_gap_names_aliases_and_a_recent_catch_up_as_unknown() throws Exception {
         Warren warren = warehouse.start(warehouse.stock().catchesUp().on(TruckLeft.class, (it, transaction) -> {}));

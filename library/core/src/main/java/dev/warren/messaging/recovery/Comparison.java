@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import org.jspecify.annotations.Nullable;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -54,12 +55,11 @@ final class Comparison {
     private final EventMessages<?> messages;
     private final Subscriptions stored;
     private final KnownEvents known;
-    private final boolean consumesOwnEvents;
     private final Map<String, List<Subscriber>> byType;
     private final Map<Subscriber, Instant> since = new HashMap<>();
     private final Set<UUID> erasedInJournal = new HashSet<>();
     private final LinkedHashSet<UUID> reported = new LinkedHashSet<>();
-    private final UndoneWork undone = new UndoneWork();
+    private final @Nullable UndoneWork undone;
     private final Tally tally = new Tally();
 
     Comparison(RecoveryContext context, MarkerRow row, JournalPart part) throws SQLException {
@@ -75,8 +75,11 @@ final class Comparison {
         byType = context.subscribers().stream()
                 .filter(it -> row.gap() == null || row.gap().includes(it))
                 .collect(Collectors.groupingBy(Subscriber::type));
-        consumesOwnEvents =
+        boolean consumesOwnEvents =
                 !Collections.disjoint(byType.keySet(), context.contract().types());
+        undone = consumesOwnEvents && row.gap() != null && row.gap().isUndone()
+                ? new UndoneWork(context, stored, row.gap().noticedAt())
+                : null;
         Instant now = context.clock().instant();
         context.subscribers().forEach(it -> since.put(it, stored.since(it).orElse(now)));
     }
@@ -119,11 +122,13 @@ final class Comparison {
                             "The journal has dropped its entries before offset %s, so older missing events are unknown"
                                     .formatted(oldest));
                 }
-                if (offset > afterOffset && addCandidates(entry, batch)) {
+                // Entries that are already delivered can be the causes of later ones.
+                if ((offset > afterOffset || undone != null) && addCandidates(entry, batch)) {
                     bytes += entry.body().length;
                 }
-                if (batch.size() >= BATCH || bytes >= BATCH_BYTES) {
-                    if (!sink.accept(compare(batch, offset))) {
+                if (batch.size() >= BATCH || bytes >= BATCH_BYTES || offset == afterOffset) {
+                    Batch compared = compare(batch, offset);
+                    if (offset > afterOffset && !sink.accept(compared)) {
                         return false;
                     }
                     batch.clear();
@@ -131,7 +136,7 @@ final class Comparison {
                 }
             }
         }
-        return sink.accept(compare(batch, part.end()));
+        return part.end() <= afterOffset || sink.accept(compare(batch, part.end()));
     }
 
     private Instant start() {
@@ -183,6 +188,9 @@ final class Comparison {
         List<Candidate> absent = known.remove(candidates);
         Set<UUID> erased = new HashSet<>(
                 known.erased(absent.stream().flatMap(it -> person(it).stream()).toList()));
+        if (undone != null) {
+            undone.readCauses(absent);
+        }
         Instant forgotten = context.clock().instant().minus(context.memory());
         var batch = new Batch(new ArrayList<>(), new ArrayList<>(), offset);
         for (Candidate it : absent) {
@@ -216,25 +224,17 @@ final class Comparison {
     }
 
     private void addMissing(Candidate event, Instant time, Batch batch) {
-        boolean mayBeUndone = false;
-        if (row.gap() != null && row.gap().isUndone() && consumesOwnEvents) {
-            undone.lacks(
-                    event,
-                    Objects.requireNonNull(byType.get(event.subscriber().type()))
-                            .size());
-            mayBeUndone = event.isPublishedBy(context.service());
-        }
-        if (mayBeUndone && undone.hasCaused(event)) {
+        if (undone != null && undone.isUndone(event, time)) {
             // A saga sends its command again with the same id, which must not look handled.
             if (event.id().version() != SAGA_COMMAND) {
                 batch.omitted().add(event);
             }
             return;
         }
-        if (mayBeUndone) {
-            tally.unknown(
-                    "The service has published missing events of type %s itself. Those from after the backup describe work that the restore has undone"
-                            .formatted(event.subscriber().type()));
+        if (undone != null && event.isPublishedBy(context.service())) {
+            tally.unknown(("The service has published missing events of type %s itself. If its database was restored,"
+                            + " those from after the backup describe lost work")
+                    .formatted(event.subscriber().type()));
         }
         tally.missing(event.subscriber(), time);
         batch.missing().add(event);

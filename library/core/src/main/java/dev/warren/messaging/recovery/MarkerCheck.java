@@ -45,7 +45,7 @@ public record MarkerCheck(Participant service, DataSource database) {
                     hasTable ? new MarkerTable(service.name()).find(transaction).orElse(NEW_TABLES) : NEW_TABLES;
             boolean hasLostQueue = hasTable
                     && !Subscriptions.read(transaction, service.name())
-                            .lost(service.queues().keySet(), watched)
+                            .lost(List.of(), service.queues().keySet(), watched)
                             .isEmpty();
             return row.diagnose(new MarkerRow.Observation(marker, null, marker == null, hasLostQueue), service)
                     .map(MarkerRow.Finding::cause)

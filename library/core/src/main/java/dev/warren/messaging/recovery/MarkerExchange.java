@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import java.util.HashSet;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
@@ -27,6 +28,9 @@ final class MarkerExchange {
     /** The queues for which this instance has created a witness, or was refused one. */
     private final Map<String, Boolean> witnesses = new HashMap<>();
 
+    /** Until the first exchange, the handlers' queues in the release that ran before. */
+    private Set<String> earlierQueues = Set.of();
+
     private boolean isDeclared;
     private boolean isNewBroker;
     private @Nullable UUID ownMarker;
@@ -41,10 +45,11 @@ final class MarkerExchange {
     }
 
     /** Records the handlers before the broker is available, so that any backup of a running service has them. */
-    MarkerRow register() throws SQLException {
+    synchronized MarkerRow register() throws SQLException {
         return Sql.transact(context.database(), transaction -> {
             MarkerRow row = context.table().lock(transaction);
             Subscriptions.register(transaction, service, context.subscribers(), startedAt, null);
+            earlierQueues = Subscriptions.read(transaction, service).watchedQueues(context.subscribers());
             return row;
         });
     }
@@ -70,7 +75,7 @@ final class MarkerExchange {
         isDeclared = false;
         try (var queue = MarkerQueue.open(broker, service)) {
             var witnessed = new QueueWitnesses(broker, service);
-            Set<String> watched = witnessed.find(context.queues());
+            Set<String> watched = witnessed.find(queuesToCheck());
             Marker found = queue.marker().orElse(null);
             Result result = record(found, watched, isDrained());
             queue.replace(result.marker());
@@ -89,6 +94,12 @@ final class MarkerExchange {
         }
     }
 
+    private Set<String> queuesToCheck() {
+        var queues = new HashSet<>(context.queues());
+        queues.addAll(earlierQueues);
+        return queues;
+    }
+
     private boolean isDrained() {
         try {
             return context.depths().values().stream().allMatch(it -> it == 0);
@@ -105,7 +116,7 @@ final class MarkerExchange {
         Result result = Sql.transact(context.database(), transaction -> {
             MarkerRow row = table.lock(transaction);
             var stored = Subscriptions.read(transaction, service);
-            Set<String> lost = stored.lost(context.queues(), watched);
+            Set<String> lost = stored.lost(context.subscribers(), queuesToCheck(), watched);
             var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty());
             var finding = row.diagnose(seen, context.service());
             var marker = new Marker(next, found == null ? newBrokerId(row) : found.broker(), consumed(found, stored));
@@ -116,6 +127,10 @@ final class MarkerExchange {
                 // New tables do not know how far the service had come.
                 Instant since = row.written().isEmpty() ? Instant.EPOCH : row.completeUntil();
                 table.open(transaction, row, finding.get(), since, marker.broker(), lost);
+                if (finding.get().isUndone() && ownMarker == null && row.gap() == null) {
+                    // This instance has consumed since its start, and that work follows the restore.
+                    table.setNoticedAt(transaction, startedAt);
+                }
                 if (finding.get().cause() != null) {
                     context.parkRedriven(transaction);
                 }
@@ -123,6 +138,7 @@ final class MarkerExchange {
             return new Result(marker, table.find(transaction).orElseThrow());
         });
         ownMarker = next;
+        earlierQueues = Set.of();
         isNewBroker = false;
         return result;
     }

@@ -122,6 +122,10 @@ record MarkerTable(String service) {
         Sql.update(transaction, OPEN, cause, isUndone, newBroker, Sql.array("text", queues, it -> it), since, service);
     }
 
+    void setNoticedAt(Connection transaction, Instant time) throws SQLException {
+        Sql.update(transaction, UPDATE + "gap_noticed_at = ? where service = ?", time, service);
+    }
+
     boolean confirmGap(Connection transaction, UUID gap) throws SQLException {
         return change(transaction, "gap_cause = ?", gap, Cause.RESTORED);
     }

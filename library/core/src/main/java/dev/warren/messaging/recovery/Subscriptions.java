@@ -1,5 +1,7 @@
 package dev.warren.messaging.recovery;
 
+import java.util.HashSet;
+import java.util.stream.Stream;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -76,12 +78,24 @@ record Subscriptions(List<Stored> rows) {
         return rows.stream().filter(it -> it.isOf(subscriber)).findAny().map(Stored::since);
     }
 
-    /** Returns those of the queues that have had a witness that is now gone. */
-    Set<String> lost(Set<String> queues, Set<String> watched) {
+    Set<String> watchedQueues(List<Subscriber> subscribers) {
         return rows.stream()
-                .map(Stored::watchedQueue)
-                .filter(it -> it != null && queues.contains(it) && !watched.contains(it))
+                .filter(it -> subscribers.stream().anyMatch(it::isOf))
+                .flatMap(it -> Stream.ofNullable(it.watchedQueue()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the checked queues whose witness is gone, and the queues to which their handlers have moved. */
+    Set<String> lost(List<Subscriber> subscribers, Set<String> checked, Set<String> watched) {
+        var lost = new HashSet<String>();
+        for (Stored row : rows) {
+            String queue = row.watchedQueue();
+            if (queue != null && checked.contains(queue) && !watched.contains(queue)) {
+                lost.add(queue);
+                subscribers.stream().filter(row::isOf).forEach(it -> lost.add(it.queue()));
+            }
+        }
+        return lost;
     }
 
     /**
