@@ -5,6 +5,7 @@ import static dev.warren.Warehouse.pallets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import dev.warren.Warehouse.Arrived;
 import dev.warren.local.Await;
 import dev.warren.messaging.Decider;
@@ -203,7 +204,8 @@ class NewBrokerIT {
                         "x-stream-max-segment-size-bytes",
                         1_000));
         var published = new AtomicInteger();
-        await().until(() -> {
+        // A consumer gets nothing if the broker deletes the segment at which it starts.
+        await().ignoreException(IOException.class).until(() -> {
             warehouse.publish(pallets(published.incrementAndGet() + "-", 4));
             return JournalScan.first(channel.getConnection()) > 0;
         });
