@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A saga's deadline waits for the messages that have reached its queue before it. */
 @Tag("slow")
@@ -235,6 +234,9 @@ class DeadlinesWaitIT {
         }
         awaitPosition(warren, "offer", "retried", "COMPLETED");
         awaitPosition(warren, "offer", "held", "COMPLETED");
+        assertThat(workshop.texts("select inbox_id from warren_returning_messages where returns_at > now() + '1 day'"))
+                .as("a released event that never reaches the inbox must not hold a deadline")
+                .isEmpty();
         assertThat(workshop.texts("select key from warren_sagas where data ->> 'note' = 'updated'"))
                 .containsExactlyInAnyOrder("retried", "held");
     }
@@ -305,7 +307,6 @@ class DeadlinesWaitIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "warren.long", matches = "true")
     void a_consumer_that_does_not_report_delays_a_deadline_only_for_a_while() throws Exception {
         var offer = offer(job -> {});
         Warren warren = workshop.start(service(offer));

@@ -66,7 +66,7 @@ record DataChanges<T>(Instance<T> saga) {
 
     private boolean changesWhatIsUndone(Step<T> step, T before, UnaryOperator<T> next) {
         T data = or(saga.get(step).snapshots().compensation(), before);
-        return step.compensation() != null && requests().changes(step.action(), data, next.apply(data));
+        return step.compensation() != null && requests().mayContradict(step.action(), data, next.apply(data));
     }
 
     /** Returns, for each step of the definition, its occurrences that may still send something. */

@@ -125,7 +125,7 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
     void begin(List<Step<T>> stage) {
         var ready = new ArrayList<Step<T>>();
         for (Step<T> step : stage) {
-            if (updates().applyKept(step)) {
+            if (isReplaced(step) || updates().applyKept(step)) {
                 ready.add(step);
             }
         }

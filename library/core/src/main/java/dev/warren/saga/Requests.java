@@ -1,5 +1,9 @@
 package dev.warren.saga;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,30 @@ record Requests<T>(Execution<T> execution) {
                 && request != before
                 && !(request instanceof Each)
                 && request.equals(create(action, execution.copy(before)));
+    }
+
+    /** Where {@link #changes} cannot tell, only data that has gained values is known to agree with the request. */
+    boolean mayContradict(Step.@Nullable Action<T> action, T before, T after) {
+        return changes(action, before, after) || (mayChange(action, before, after) && overwrites(before, after));
+    }
+
+    private static boolean overwrites(Object before, Object after) {
+        try {
+            for (Class<?> type = before.getClass(); type != null; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        field.setAccessible(true);
+                        Object value = field.get(before);
+                        if (value != null && !Objects.deepEquals(value, field.get(after))) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        } catch (IllegalAccessException | InaccessibleObjectException | IllegalArgumentException cannotCompare) {
+            return true;
+        }
     }
 
     private @Nullable Object create(Step.@Nullable Action<T> action, T data) {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 record Updates<T>(SagaModel<T> model, Instance<T> saga) {
 
     private static final int MOST_KEPT = 100;
+    private static final String ADVICE = ". Discard the event or cancel the instance. To ignore or allow such events,"
+            + " name the steps in which they apply in updatesOn(…)";
 
     /** Returns whether the update was applied now. */
     boolean receive(Object event) throws RejectedException {
@@ -23,16 +25,27 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
         if (saga.status != SagaStatus.RUNNING || saga.ended) {
             return false;
         }
+        // A release can remove the limit of an update that is kept.
+        for (String name : kept()) {
+            if (limit(event(name)) == null && apply(event(name)) == null) {
+                saga.forget(name);
+            }
+        }
         Set<String> limit = limit(event);
         boolean followsKept = kept().stream().anyMatch(it -> event(it).getClass() == event.getClass());
         if (limit == null || (!followsKept && saga.steps().stream().anyMatch(it -> names(limit, it) && waitsIn(it)))) {
             String conflict = apply(event);
             if (conflict != null) {
-                throw new RejectedException(conflict);
+                throw new RejectedException(conflict + ADVICE);
             }
             return true;
         }
         if (saga.defined().stream().anyMatch(it -> limit.contains(it.name()) && mayReach(it))) {
+            // Only now can it become a dead letter, which an operator can discard without skipping a step.
+            String conflict = Requests.orNull(() -> conflict(event, updated(event)));
+            if (conflict != null) {
+                throw new RejectedException(conflict + ADVICE);
+            }
             keep(event);
         }
         return false;
@@ -86,7 +99,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
                     if (conflict == null) {
                         saga.forget(name);
                     } else {
-                        saga.park(step, "The saga " + conflict);
+                        saga.park(step, "The saga " + conflict + ". Skipping this step drops the update");
                     }
                 });
                 if (saga.get(step).status() == Status.PARKED) {
@@ -111,14 +124,18 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     /** Returns null, or why the update was not applied, to complete the sentence "The saga …". */
     private @Nullable String apply(Object event) {
         T after = updated(event);
-        String conflict = new UpdateConflicts<>(saga, saga.data(), after).find(model.stages(), limit(event));
-        if (conflict != null) {
-            return ("cannot apply %s, because %s. Discard the event or cancel the instance. To ignore or allow such"
-                            + " events, name the steps in which they apply in updatesOn(…)")
-                    .formatted(event.getClass().getSimpleName(), conflict);
+        String conflict = conflict(event, after);
+        if (conflict == null) {
+            new DataChanges<>(saga).update(after);
         }
-        new DataChanges<>(saga).update(after);
-        return null;
+        return conflict;
+    }
+
+    private @Nullable String conflict(Object event, T after) {
+        String clause = new UpdateConflicts<>(saga, saga.data(), after).find(model.stages(), limit(event));
+        return clause == null
+                ? null
+                : "cannot apply %s, because %s".formatted(event.getClass().getSimpleName(), clause);
     }
 
     private T updated(Object event) {

@@ -88,6 +88,17 @@ class ChangedDefinitionsTest {
                 .hasMessageContaining("has become");
     }
 
+    @Test
+    void a_sleep_that_has_begun_cannot_become_a_step() {
+        var run = started(rental().sleep("car", ofDays(1)).sleep("use", ofDays(1)));
+        var next = rental().step("car", Rentals::hold).sleep("use", ofDays(1));
+
+        assertThatThrownBy(() -> run.release(next)).hasMessageContaining("has become a step");
+        var later = started(rental().sleep("car", ofDays(1)).sleep("use", ofDays(1)));
+        later.expire();
+        assertThatThrownBy(() -> later.release(next)).hasMessageContaining("has become a step");
+    }
+
     /** A reminder after an even number of days publishes another class. */
     private static SagaDefinition<Rental> reminding(int... days) {
         return rental().step("quote", s -> {

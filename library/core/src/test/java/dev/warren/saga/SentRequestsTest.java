@@ -116,6 +116,25 @@ class SentRequestsTest {
     }
 
     @Test
+    void the_compensation_of_a_call_with_the_whole_data_gets_added_values_but_no_changed_ones() {
+        Effect<Rental> book = Effect.named("book");
+        var run = started(rental().step(
+                        "car", s -> s.call(book, it -> it).timeout(ofMinutes(1)).compensate(book, it -> it))
+                .step("quote", Rentals::quote)
+                .step(
+                        "ticket",
+                        s -> s.completesOn(Held.class, (it, held) -> it.with(held.ticket()))
+                                .noTimeout())
+                .sleep("use", ofDays(1)));
+        run.callReturns();
+        run.receive(new Quoted("R", 8));
+        run.receive(HELD);
+        run.restart().cancel();
+
+        assertThat(run.calls).extracting(SagaCall::request).containsExactly(RENTAL, RENTAL.with("T-1"));
+    }
+
+    @Test
     void the_items_of_a_list_share_their_snapshots_and_a_completed_instance_keeps_none() {
         var saga = extensible()
                 .forEach(

@@ -118,10 +118,38 @@ class UpdatesTest {
     }
 
     @Test
-    void a_kept_update_that_conflicts_parks_its_step_and_is_forgotten_with_a_skip() {
-        var run = started(withExtras(rental().updatesOn(ExtrasChosen.class, UpdatesTest::choose, "return"))
+    void an_update_for_an_alternative_that_is_not_needed_is_not_applied() {
+        var run = started(limited("bike")
+                .step("car", s -> ask(s, it -> "car").completesOn(Held.class))
+                .orElse("bike", s -> ask(s, it -> "bike").completesOn(Held.class))
+                .step("insurance", Rentals::hold));
+        run.receive(LONGER);
+        run.receive(HELD);
+
+        assertThat(run.events).containsExactly(new Hold("R", 3));
+    }
+
+    @Test
+    void a_kept_update_whose_limit_a_release_removes_does_not_overwrite_a_later_one() {
+        UnaryOperator<SagaDefinition<Rental>> steps =
+                saga -> saga.sleep("choose", ofDays(1)).step("car", Rentals::hold);
+        var run = started(steps.apply(limited("car")));
+        run.receive(LONGER);
+        run.release(steps.apply(extensible()));
+        run.receive(new Extended("R", 9));
+        run.expire();
+
+        assertThat(run.events).containsExactly(new Hold("R", 9));
+    }
+
+    @Test
+    void an_update_that_conflicts_is_rejected_on_arrival_or_else_parks_its_step_and_is_forgotten_with_a_skip() {
+        var run = started(withExtras(rental().updatesOn(ExtrasChosen.class, UpdatesTest::choose, "return")
+                        .sleep("choose", ofDays(1)))
                 .sleep("return", ofDays(1)));
-        run.receive(new ExtrasChosen("R", List.of()));
+        assertThat(run.receive(new ExtrasChosen("R", List.of()))).isEmpty();
+        run.expire();
+        assertThat(run.receive(new ExtrasChosen("R", List.of("map")))).contains("Discard the event");
         run.expire();
         assertThat(run.state.step("return").problem()).contains("cannot apply ExtrasChosen");
 

@@ -103,7 +103,11 @@ public record Turns(Participant participant, @Nullable String handler) {
                 from line join /*warren.*/held_events as behind on behind.waits_for = line.message_id
                 where place < 100 and bytes + octet_length(body) < 32768),
             released as (
-                delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, line.message_id, properties, body)
+                delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, line.message_id, properties, body),
+            -- A saga's deadline waits for a held event, which can now fail before the saga sees it.
+            returned as (
+                update /*warren.*/warren_returning_messages set returns_at = now()
+                where inbox_id = any(array(select message_id::uuid from released)))
             select place, message_id, properties, body, now() from released order by place""";
 
     private record Released(String id, Instant at, Message message) {}

@@ -65,6 +65,14 @@ final class DefinitionChanges<T> {
                     "has begun step %s, which has become a sleep or a loop. Give it a new name, and add removedStep(\"%s\")"
                             .formatted(step.name(), step.name()));
         }
+        boolean hasSlept = state.attempts() == 0
+                && !state.succeeded()
+                && (state.status() == Status.RUNNING || state.status() == Status.COMPLETED);
+        if (hasSlept && !step.isControl()) {
+            throw new UnreadableStateException(
+                    "has begun the sleep %s, which has become a step. Give it a new name, and add removedStep(\"%s\")"
+                            .formatted(step.name(), step.name()));
+        }
     }
 
     private void requireCurrentIteration(Step<T> step, String name, SagaState<T> saga) {
