@@ -44,9 +44,13 @@ final class Jackson3Reader {
                 return builder;
             }
         };
-        return original.rebuild()
-                .addModule(new SimpleModule("warren-unknown-fields").setDeserializerModifier(modifier))
-                .build();
+        try {
+            return original.rebuild()
+                    .addModule(new SimpleModule("warren-unknown-fields").setDeserializerModifier(modifier))
+                    .build();
+        } catch (UnsupportedOperationException subclassWithoutBuilder) {
+            return original;
+        }
     }
 
     Object read(byte[] json, Type type) throws IOException {
