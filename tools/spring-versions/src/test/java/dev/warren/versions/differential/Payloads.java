@@ -2,6 +2,7 @@ package dev.warren.versions.differential;
 
 import static java.util.stream.Collectors.joining;
 
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.function.Function;
 
 /** Generates the source of event classes. No sample value is null, zero or false, so a lost one can be recognized. */
 record Payloads(Random random) {
+    static final OffsetDateTime TIME = OffsetDateTime.parse("2027-01-01T08:00+05:45");
+
     private static final List<String> NAMES = List.of(
             "orderNumber", "eTag", "xOffset", "URL", "orderID", "a1", "line2Text", "legacy_code", "größe", "iOSVersion");
 
@@ -24,7 +27,7 @@ record Payloads(Random random) {
             List.of("Speed", "Speed.NEXT_DAY"),
             List.of("Map<Speed, Long>", "Map.of(Speed.NEXT_DAY, 3L)"),
             List.of("Instant", "Instant.parse(\"2027-03-28T01:30:00.123456789Z\")"),
-            List.of("OffsetDateTime", "OffsetDateTime.parse(\"2027-01-01T08:00+05:45\")"),
+            List.of("OffsetDateTime", "OffsetDateTime.parse(\"%s\")".formatted(TIME)),
             List.of("LocalDate", "LocalDate.of(2028, 2, 29)"),
             List.of("YearMonth", "YearMonth.of(2027, 12)"),
             List.of("Duration", "Duration.ofMillis(90_500)"),

@@ -1,5 +1,7 @@
 package dev.warren.versions.differential;
 
+import static java.time.ZoneOffset.UTC;
+
 import dev.warren.versions.differential.Run.Result;
 import dev.warren.versions.differential.Run.Row;
 import java.util.List;
@@ -57,9 +59,10 @@ enum Verdict {
         return !result.rows().isEmpty() && result.rows().stream().allMatch(it -> it.payload().equals(result.sent()));
     }
 
-    /** The publisher's converter may have changed some values already, such as an offset. */
+    /** A publisher's converter that writes timestamps has dropped the offset before Warren sees the message. */
     private static boolean hasNoNewValue(Result before, Result after) {
-        var known = List.of((after.sent() + ";" + before.rows().getFirst().payload()).split(";"));
+        String inUtc = after.sent().replace(Payloads.TIME.toString(), Payloads.TIME.withOffsetSameInstant(UTC).toString());
+        var known = List.of(String.join(";", after.sent(), inUtc, before.rows().getFirst().payload()).split(";"));
         return after.rows().stream().allMatch(it -> known.containsAll(List.of(it.payload().split(";"))));
     }
 }
