@@ -971,6 +971,9 @@
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
                                     <exclude>@org.jetbrains.annotations.ApiStatus$Internal</exclude>
+                                    <!-- New elements with a default value, which japicmp takes for abstract methods. Delete these with the next api.jar. -->
+                                    <exclude>dev.warren.micronaut.WarrenListener#queues()</exclude>
+                                    <exclude>dev.warren.spring.WarrenListener#queues()</exclude>
                                     <!-- The release's exempt types, and the members that took or returned them. Delete these with the next api.jar. -->
                                     <exclude>dev.warren.internal</exclude>
                                     <exclude>dev.warren.messaging.batch.ServiceRuntime#owner()</exclude>

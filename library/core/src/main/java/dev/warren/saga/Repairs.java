@@ -31,6 +31,8 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
         new Reminders<>(saga).retry(step);
         if (hasBegun && state.reply() != null) {
             transition.progress().complete(step, state.reply());
+        } else if (state.isRefusedAfterPivot() && isNoLongerWanted(step)) {
+            saga.set(step, SKIPPED);
         } else if (hasBegun) {
             transition.progress().send(step);
             if (state.isRefusedAfterPivot() && saga.get(step).status() == RUNNING) {
@@ -39,6 +41,12 @@ record Repairs<T>(Transition<T> transition, Instance<T> saga) {
         } else if (!step.flow().is(Trait.LOOP)) {
             transition.progress().begin(List.of(step));
         }
+    }
+
+    /** An update may change the condition of a refused step, because that step has had no effect. */
+    private boolean isNoLongerWanted(Step<T> step) {
+        var condition = step.condition();
+        return condition != null && Boolean.FALSE.equals(Requests.orNull(() -> condition.test(saga.data())));
     }
 
     void skip(Step<T> step) throws RejectedException {

@@ -112,7 +112,9 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
 
     /** An operator who skips a step also skips the update that has parked it. */
     void forgetKeptFor(Step<T> step) {
-        kept().stream().filter(it -> isFor(step, it)).forEach(saga::forget);
+        if (saga.get(step).status() == Status.PARKED) {
+            kept().stream().filter(it -> isFor(step, it)).findFirst().ifPresent(saga::forget);
+        }
     }
 
     void forgetKeptIfOver() {

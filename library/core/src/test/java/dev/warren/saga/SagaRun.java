@@ -79,6 +79,10 @@ final class SagaRun<T> {
         return input(new SagaInput.Cancel(key, "cancelled"));
     }
 
+    String retry(String step) {
+        return input(new SagaInput.Retry(key, step));
+    }
+
     String skip(String step) {
         return input(new SagaInput.Skip(key, step));
     }

@@ -159,6 +159,38 @@ class UpdatesTest {
     }
 
     @Test
+    void a_skip_drops_only_the_update_that_has_parked_the_step() {
+        var run = started(withExtras(rental().updatesOn(ExtrasChosen.class, UpdatesTest::choose, "return")
+                        .updatesOn(Extended.class, Rentals::extend, "return", "bill")
+                        .sleep("choose", ofDays(1)))
+                .sleep("return", ofDays(1))
+                .step("bill", Rentals::hold));
+        run.receive(new ExtrasChosen("R", List.of()));
+        run.receive(LONGER);
+        run.expire();
+        run.expire();
+
+        run.skip("return");
+
+        assertThat(run.events).containsExactly(new Hold("R", 5));
+    }
+
+    @Test
+    void the_retry_of_a_refused_step_skips_it_if_an_update_has_changed_its_condition() {
+        var run = started(extensible()
+                .step("car", s -> ask(s, it -> "car").completesOn(Held.class).pivot())
+                .step("seat", s -> ask(s, it -> "seat").completesOn(Held.class).when(it -> it.days() < 4)));
+        run.receive(HELD);
+        run.receive(new Refused("R"));
+        run.receive(LONGER);
+
+        run.retry("seat");
+
+        assertThat(run.events).isEmpty();
+        assertThat(run.state.status()).isEqualTo(SagaStatus.COMPLETED);
+    }
+
+    @Test
     void one_event_starts_an_instance_and_updates_it_from_the_first_one_on() {
         var run = new SagaRun<>(rental().startsOn(Extended.class, it -> RENTAL.lasting(0))
                 .updatesOn(Extended.class, (it, more) -> it.lasting(it.days() + more.days()), "collect")
