@@ -145,6 +145,42 @@ class RecoveryWithOtherFeaturesIT {
     }
 
     @Test
+    void the_own_event_of_a_dead_letter_that_is_parked_again_stays_away_also_in_a_later_gap() throws Exception {
+        var isFailing = new AtomicBoolean(true);
+        Supplier<WarrenBuilder> stock = () -> warehouse
+                .service()
+                .publishes(Reported.class)
+                .retries(Arrived.class, Retries.NONE)
+                .on(Arrived.class, (it, transaction) -> {
+                    if (isFailing.get()) {
+                        throw new IllegalStateException("no room");
+                    }
+                    transaction.publish(new Reported(it.pallet()));
+                })
+                .on(Reported.class, (it, transaction) -> Workshop.store(transaction, it.pallet()));
+        Warren before = warehouse.start(stock.get());
+        warehouse.publish(new Arrived("parked"));
+        before.awaitIdle(Await.LIMIT);
+        warehouse.awaitExchanges(1);
+        var backup = TableBackup.of(warehouse.database);
+        isFailing.set(false);
+        before.deadLetters().redrive(Filter.PARKED, false, "bob");
+        warehouse.awaitDone(1);
+        before.close();
+        backup.restore(warehouse.database);
+
+        Warren restored = warehouse.start(stock.get());
+        warehouse.awaitNoGap(restored);
+        restored.deadLetters().redrive(Filter.PARKED, false, "bob");
+        warehouse.awaitDone(1);
+        restored.awaitIdle(Await.LIMIT);
+
+        restored.recovery().suspect(Instant.EPOCH);
+        assertThat(restored.recovery().gap().map(Gap::missing).orElse(0L)).isZero();
+        assertThat(warehouse.done()).containsExactly("parked");
+    }
+
+    @Test
     void a_resumed_recovery_leaves_out_the_own_events_whose_cause_it_has_already_delivered() throws Exception {
         Warren before = warehouse.start(reporting());
         warehouse.awaitExchanges(1);

@@ -189,7 +189,7 @@ final class Comparison {
         Set<UUID> erased = new HashSet<>(
                 known.erased(absent.stream().flatMap(it -> person(it).stream()).toList()));
         if (undone != null) {
-            undone.readCauses(absent);
+            undone.read(candidates, absent);
         }
         Instant forgotten = context.clock().instant().minus(context.memory());
         var batch = new Batch(new ArrayList<>(), new ArrayList<>(), offset);
@@ -228,6 +228,7 @@ final class Comparison {
             // A saga sends its command again with the same id, which must not look handled.
             if (event.id().version() != SAGA_COMMAND) {
                 batch.omitted().add(event);
+                tally.undone();
             }
             return;
         }

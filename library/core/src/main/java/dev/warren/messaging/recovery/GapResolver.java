@@ -116,6 +116,11 @@ final class GapResolver {
         if (samples.isEmpty()) {
             // An empty journal is recognized only by its silence, so one look is not enough.
             if (comparisons > 0 && (cause == null || tally.unknown().isEmpty())) {
+                if (tally.hasUndone()) {
+                    // A later gap would not know why these are absent, and would deliver them.
+                    var delivery = new GapDelivery(context, gap);
+                    comparison(row).run(gap.offset(), it -> delivery.accept(new Comparison.Batch(List.of(), it.omitted(), it.offset())));
+                }
                 close(cause);
             }
         } else if (cause == null) {

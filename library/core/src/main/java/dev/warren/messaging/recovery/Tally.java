@@ -34,6 +34,7 @@ final class Tally {
     private final Set<String> unknown = new LinkedHashSet<>();
     private @Nullable Instant first;
     private @Nullable Instant last;
+    private boolean hasUndone;
 
     void missing(Subscriber subscriber, Instant time) {
         byHandler.merge(subscriber.recipient().label(), 1L, Long::sum);
@@ -44,6 +45,15 @@ final class Tally {
 
     void skipped(Skipped reason) {
         skipped.merge(reason, 1L, Long::sum);
+    }
+
+    /** Notes an event of the service that it has published, or will publish, again. */
+    void undone() {
+        hasUndone = true;
+    }
+
+    boolean hasUndone() {
+        return hasUndone;
     }
 
     void unknown(String sentence) {

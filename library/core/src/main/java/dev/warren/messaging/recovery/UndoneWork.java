@@ -20,10 +20,14 @@ final class UndoneWork {
     /** An event follows its cause by the length of a backlog. */
     private static final int REMEMBERED = 100_000;
 
+    private static final String HANDLED = "select message_id, handled_at from /*warren.*/inbox where message_id = any(?)";
+    private static final String PARKED =
+            "select message_id from /*warren.*/dead_letters where message_id = any(?) and status = 'PARKED'";
+
     private final RecoveryContext context;
     private final List<Recipient> handlers;
     private final Instant noticedAt;
-    private final LinkedHashSet<UUID> missing = new LinkedHashSet<>();
+    private final LinkedHashSet<UUID> received = new LinkedHashSet<>();
     private final Map<UUID, Instant> handledAt = new HashMap<>();
 
     /** @param noticedAt inbox rows from this time on were written after the restore */
@@ -37,32 +41,37 @@ final class UndoneWork {
                 .toList();
     }
 
-    /** Call it for each batch, before {@link #isUndone}. */
-    void readCauses(List<Candidate> events) throws SQLException {
-        handledAt.clear();
-        var ids = events.stream().flatMap(this::inboxIdsOfCause).toList();
-        if (!ids.isEmpty()) {
-            Sql.select(
-                            context.database(),
-                            "select message_id, handled_at from /*warren.*/inbox where message_id = any(?)",
-                            row -> Map.entry(row.id("message_id"), row.time("handled_at")),
-                            Sql.ids(ids))
-                    .forEach(it -> handledAt.put(it.getKey(), it.getValue()));
+    /**
+     * Call it for each batch, before {@link #isUndone}.
+     *
+     * @param absent those of the candidates that the database does not account for
+     */
+    void read(List<Candidate> candidates, List<Candidate> absent) throws SQLException {
+        candidates.forEach(it -> received.add(it.id()));
+        while (received.size() > REMEMBERED) {
+            received.removeFirst();
         }
+        handledAt.clear();
+        var ids = absent.stream().flatMap(this::inboxIdsOfCause).toList();
+        if (ids.isEmpty()) {
+            return;
+        }
+        Sql.select(context.database(), HANDLED, row -> Map.entry(row.id("message_id"), row.time("handled_at")), Sql.ids(ids))
+                .forEach(it -> handledAt.put(it.getKey(), it.getValue()));
+        // A dead letter can be older than the compared part of the journal.
+        var causes = absent.stream().flatMap(it -> it.cause().stream()).toList();
+        received.addAll(Sql.select(
+                context.database(), PARKED, row -> UUID.fromString(row.text("message_id")), Sql.array("text", causes, UUID::toString)));
     }
 
     /**
-     * Call it for each missing event, in the journal's order. An event does not name the handler that published it, so
-     * it counts as undone only if the restored database has its cause for no handler.
+     * An event does not name the handler that published it, so it counts as undone only if no handler has its cause in
+     * the restored inbox.
      */
     boolean isUndone(Candidate event, Instant time) {
-        missing.add(event.id());
-        if (missing.size() > REMEMBERED) {
-            missing.removeFirst();
-        }
         var handled = inboxIdsOfCause(event).flatMap(it -> Stream.ofNullable(handledAt.get(it))).toList();
         boolean isRepeated =
-                !handled.isEmpty() || event.cause().filter(missing::contains).isPresent();
+                !handled.isEmpty() || event.cause().filter(received::contains).isPresent();
         return isRepeated
                 && time.isBefore(noticedAt)
                 && handled.stream().noneMatch(noticedAt::isAfter)
