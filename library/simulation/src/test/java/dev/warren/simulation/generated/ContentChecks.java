@@ -28,7 +28,8 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
             verdict.check(
                     Rule.ID_IS_USED_ONCE,
                     attempts.stream()
-                            .allMatch(it -> it.kind() == first.kind() && it.step().equals(first.step())),
+                            .allMatch(
+                                    it -> it.kind() == first.kind() && it.step().equals(first.step())),
                     attempts);
             if (attempts.size() > 1) {
                 verdict.check(
@@ -37,10 +38,11 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
                         attempts);
             }
         }
-        evidence.received(Kind.COMPENSATION).forEach(undo -> evidence.requests(undo.step())
-                .findFirst()
-                .ifPresent(request -> verdict.check(
-                        Rule.COMPENSATION_FITS_REQUEST, undo.content().equals(request.content()), undo)));
+        evidence.received(Kind.COMPENSATION)
+                .forEach(undo -> evidence.requests(undo.step())
+                        .findFirst()
+                        .ifPresent(request -> verdict.check(
+                                Rule.COMPENSATION_FITS_REQUEST, undo.content().equals(request.content()), undo)));
     }
 
     /** The ordered updates that an instance has applied are the first ones, unless some were rejected. */
@@ -49,12 +51,13 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
         var published = evidence.sent("Revised").map(Sent::value).toList();
         var applied = updates.stream().filter(published::contains).toList();
         boolean mayHaveGaps = evidence.plan().content() == Plan.Content.UPDATES;
-        var expected = mayHaveGaps ? published.stream().filter(applied::contains).toList() : published.subList(0, Math.min(applied.size(), published.size()));
+        var expected = mayHaveGaps
+                ? published.stream().filter(applied::contains).toList()
+                : published.subList(0, Math.min(applied.size(), published.size()));
         if (!updates.isEmpty()) {
             verdict.check(
                     Rule.UPDATES_ARE_IN_ORDER,
-                    updates.stream().distinct().count() == updates.size()
-                            && applied.equals(expected),
+                    updates.stream().distinct().count() == updates.size() && applied.equals(expected),
                     updates);
         }
     }
@@ -90,7 +93,8 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
 
     /** The steps before the bidding are not bound by a bid. */
     private void checkAgreement(Received request) {
-        boolean precedesBidding = evidence.plan().stage(evidence.part(request)) < evidence.plan().biddingStage();
+        boolean precedesBidding =
+                evidence.plan().stage(evidence.part(request)) < evidence.plan().biddingStage();
         var expected = evidence.ending().basket().updates().stream()
                 .filter(it -> !(precedesBidding && it.startsWith("Bid")))
                 .toList();

@@ -56,7 +56,8 @@ record DeadlineChecks(Evidence evidence, Verdict verdict) {
         boolean wasExtended = sleep.action() == Action.SLEEP_UNTIL
                 && ending.basket().wasExtended()
                 && anyBefore(deadline, evidence.sent("Extended"));
-        Instant earliest = deadline.plus(wasExtended ? Order.EXTENSION : Duration.ZERO).minus(CLOCK_ERROR);
+        Instant earliest =
+                deadline.plus(wasExtended ? Order.EXTENSION : Duration.ZERO).minus(CLOCK_ERROR);
         Instant next = later.isEmpty() ? ending.at() : later.getFirst().at();
         verdict.check(Rule.NO_TIMER_IS_EARLY, next.isAfter(earliest), sleep.name());
         for (Sent update : evidence.sent()) {
@@ -78,11 +79,13 @@ record DeadlineChecks(Evidence evidence, Verdict verdict) {
     private void checkCommand(Received command) {
         Part part = evidence.part(command);
         String receipt = Basket.receipt(evidence.plan().name(), command.step());
-        List<Sent> answers =
-                evidence.sent().stream().filter(it -> it.value().equals(receipt)).toList();
+        List<Sent> answers = evidence.sent().stream()
+                .filter(it -> it.value().equals(receipt))
+                .toList();
         checkTimeout(part, command.step(), command.at(), answers.stream());
         // The participant may have handled a retry first, and a reminder counts from the first attempt.
-        boolean isOnlyAttempt = part.retries() == 0 && evidence.plan().stage(part) < evidence.plan().pivotStage();
+        boolean isOnlyAttempt = part.retries() == 0
+                && evidence.plan().stage(part) < evidence.plan().pivotStage();
         checkReminders(part, command.step(), isOnlyAttempt ? command.at() : earliestBegin(part), answers.stream());
         if (part.shape() == Part.Shape.ALTERNATIVE
                 && command.step().equals(part.name())
@@ -127,7 +130,9 @@ record DeadlineChecks(Evidence evidence, Verdict verdict) {
     }
 
     private Instant earliestEnd(Part sleep) {
-        Instant from = sleep.action() == Action.SLEEP ? earliestBegin(sleep) : evidence.terms().orderedAt();
+        Instant from = sleep.action() == Action.SLEEP
+                ? earliestBegin(sleep)
+                : evidence.terms().orderedAt();
         return from.plus(evidence.terms().nap());
     }
 

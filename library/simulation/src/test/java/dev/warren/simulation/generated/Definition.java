@@ -111,9 +111,7 @@ record Definition<T extends Order>(Plan plan, Family family, Release<T> release)
                                             it -> it,
                                             it -> part.requests().get(iterations.apply(it)),
                                             (it, receipt) -> with(with(it, receipt), part.name())));
-                    return part.retries() > 0
-                            ? asking.sleep("rest-" + part.name(), ofMillis(200))
-                            : asking;
+                    return part.retries() > 0 ? asking.sleep("rest-" + part.name(), ofMillis(200)) : asking;
                 });
         return part.isConditional() ? RecentApi.when(looping, Order::wantsExtras) : looping;
     }

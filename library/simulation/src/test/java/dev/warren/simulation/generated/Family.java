@@ -45,9 +45,7 @@ final class Family extends ClassLoader {
     /** Names the events that the definitions have used so far, and returns their classes. */
     Class<?>[] declare(WarrenBuilder service) {
         used.forEach((name, type) -> service.event(
-                type,
-                "partner.%s-%s.v1".formatted(plans.getFirst().name(), name.toLowerCase(Locale.ROOT)),
-                event -> {
+                type, "partner.%s-%s.v1".formatted(plans.getFirst().name(), name.toLowerCase(Locale.ROOT)), event -> {
                     if (name.equals("Revised")) {
                         event.ordered();
                     }

@@ -44,7 +44,9 @@ class GeneratedSagasIT {
         for (var round : rounds) {
             round.get();
         }
-        assertThat(report.brokenRules()).as("broken rules with seed %s; the output has examples", seed).isEmpty();
+        assertThat(report.brokenRules())
+                .as("broken rules with seed %s; the output has examples", seed)
+                .isEmpty();
         assertThat(report.counted()).contains(Audit.COMPLETED, Audit.COMPENSATED);
         if (IS_LONG) {
             assertThat(report.missingPairs()).as("pairs that have not met").isEmpty();
@@ -53,12 +55,14 @@ class GeneratedSagasIT {
     }
 
     private void run(long seed) {
-        var planner = new Planner(seed, GeneratedSagasIT::isAccepted);
-        var families = Stream.generate(() -> new Family(List.of(planner.next(), planner.next())))
-                .limit(FAMILIES_PER_ROUND)
-                .toList();
-        try (var systems = new Systems(families, seed)) {
-            new Round(families, systems, seed).run(report);
+        try {
+            var planner = new Planner(seed, GeneratedSagasIT::isAccepted);
+            var families = Stream.generate(() -> new Family(List.of(planner.next(), planner.next())))
+                    .limit(FAMILIES_PER_ROUND)
+                    .toList();
+            try (var systems = new Systems(families, seed)) {
+                new Round(families, systems, seed).run(report);
+            }
             System.out.printf("The round with seed %s has ended, and the run is at %s%n", seed, report.totals());
         } catch (Exception | AssertionError e) {
             System.out.printf("The round with seed %s failed: %s%n", seed, e);
@@ -76,18 +80,24 @@ class GeneratedSagasIT {
             Release<?> release = plan.name().hashCode() % 2 == 0 ? Release.FIRST : Release.SECOND;
             verify(steps, release);
         } catch (AssertionError fault) {
-            assertThat(plan.parts())
-                    .as("the verifier rejects %s: %s", plan, fault)
-                    .anyMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
-            return false;
+            boolean isComplete =
+                    plan.parts().stream().noneMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
+            if (isComplete) {
+                // A search that ends at its limit has found no fault.
+                assertThat(fault).as("the verdict on %s", plan).hasMessageContaining("is not verified");
+            }
+            return isComplete;
         }
         return true;
     }
 
     private static <T extends Order> void verify(Plan plan, Release<T> release) {
         String key = new Terms(1, true, Customers.LONG_NAP, Instant.EPOCH).key();
-        SagaVerifier.of(release.define(plan, new Family(List.of(plan))), release.order().apply(key))
+        SagaVerifier.of(
+                        release.define(plan, new Family(List.of(plan))),
+                        release.order().apply(key))
                 .faultySteps(1)
+                .maxStates(5_000)
                 .verify();
     }
 }

@@ -33,7 +33,9 @@ record Ledger(Evidence evidence, Release<?> startedWith, boolean lostAlternative
                     part.name() + " is in effect " + times);
             part.requests().stream()
                     .filter(it -> part.isAnswered() && evidence.effects().getOrDefault(it, 0L) > 0)
-                    .forEach(it -> receipts.add(Basket.receipt(plan.name(), it)));
+                    .map(it -> Basket.receipt(plan.name(), it))
+                    .filter(it -> ending.basket().receipts().contains(it) || !mayBeAbandoned(part))
+                    .forEach(receipts::add);
         }
         verdict.check(
                 Rule.EFFECTS_FIT_THE_OUTCOME,
@@ -48,6 +50,13 @@ record Ledger(Evidence evidence, Release<?> startedWith, boolean lostAlternative
             String voucher = startedWith.addsStep() ? Release.VOUCHER : null;
             verdict.check(Rule.DATA_IS_KEPT, Objects.equals(ending.voucher(), voucher), "the voucher");
         }
+    }
+
+    /** After a step that was skipped, a removed alternative is like any removed step: the saga does not await it. */
+    private boolean mayBeAbandoned(Part part) {
+        return lostAlternatives
+                && part.shape() == Shape.ALTERNATIVE
+                && evidence.requests(part.name()).findAny().isEmpty();
     }
 
     /** @param times how often each of the step's requests is in effect */

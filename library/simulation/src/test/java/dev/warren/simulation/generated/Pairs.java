@@ -34,9 +34,8 @@ final class Pairs {
     /** Returns a table with a row for each feature, and a column for each construct above it. */
     @Override
     public String toString() {
-        var table = new StringBuilder(
-                "Covered %s of %s pairs (x); the columns are in the order of the rows%n"
-                        .formatted(covered.size(), ALL.size()));
+        var table = new StringBuilder("Covered %s of %s pairs (x); the columns are in the order of the rows%n"
+                .formatted(covered.size(), ALL.size()));
         for (Feature row : Feature.values()) {
             String cells = EnumSet.allOf(Feature.class).stream()
                     .filter(it -> it.isConstruct() && it.compareTo(row) < 0)

@@ -63,7 +63,8 @@ final class Participants {
         Plan plan = plans.get(it.saga());
         Part part = plan.part(it.step()).orElseThrow();
         int afterPivot = plan.stage(part) - plan.pivotStage();
-        if (afterPivot < 0 || (part.shape() == Part.Shape.ALTERNATIVE && it.step().equals(part.name()))) {
+        if (afterPivot < 0
+                || (part.shape() == Part.Shape.ALTERNATIVE && it.step().equals(part.name()))) {
             return behaviour;
         }
         // From the pivot on, a step is retried until it is answered, and a later refusal needs an operator.

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param extras the constructs that belong to no step
  * @param biddingStage the stage to which {@link Feature#LIMITED_UPDATE} is limited
  */
-record Plan(String name, List<List<Part>> stages, Set<Feature> extras, int biddingStage, Content content, Change change) {
+record Plan(
+        String name, List<List<Part>> stages, Set<Feature> extras, int biddingStage, Content content, Change change) {
 
     static final String ADDED = "added";
     static final String OWN = "own";

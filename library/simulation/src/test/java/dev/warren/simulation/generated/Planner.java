@@ -60,7 +60,13 @@ final class Planner {
             stages.getLast().add(part);
             parts.add(part);
         }
-        return new Plan(name, stages, extras, random.nextInt(stages.size()), pick(List.of(Plan.Content.values())), change(parts));
+        return new Plan(
+                name,
+                stages,
+                extras,
+                random.nextInt(stages.size()),
+                pick(List.of(Plan.Content.values())),
+                change(parts));
     }
 
     private Part part(List<Part> earlier, boolean sharesReplies) {

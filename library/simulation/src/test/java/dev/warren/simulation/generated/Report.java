@@ -58,10 +58,7 @@ final class Report {
         var text = new StringBuilder("%s%s%n".formatted(pairs, counts));
         for (Rule rule : Rule.values()) {
             text.append("%-26s%7s checks%5s faults%n"
-                    .formatted(
-                            rule,
-                            checks.getOrDefault(rule, 0),
-                            faults.getOrDefault(rule, 0)));
+                    .formatted(rule, checks.getOrDefault(rule, 0), faults.getOrDefault(rule, 0)));
         }
         return text.toString();
     }

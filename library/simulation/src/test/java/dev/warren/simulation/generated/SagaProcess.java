@@ -64,7 +64,10 @@ final class SagaProcess implements AutoCloseable {
     void cancel(Purchase purchase) throws SQLException {
         for (Plan plan : purchase.family().plans) {
             warren.transact(it -> warren.cancelSaga(
-                    it, release.define(plan, purchase.family()), purchase.terms().key(), "by the customer"));
+                    it,
+                    release.define(plan, purchase.family()),
+                    purchase.terms().key(),
+                    "by the customer"));
         }
     }
 

@@ -26,8 +26,14 @@ record Steps(Plan plan, Part part, Family family, boolean omitsFirstReminder) {
             StepBuilder<T> step, Function<T, Order> order, Function<T, String> request, BiFunction<T, String, T> with) {
         String saga = plan.name();
         Function<T, String> key = order.andThen(Order::key);
-        Function<T, List<String>> content = it -> plan.quotesUpdates(part) ? order.apply(it).basket().updates() : List.of();
-        Function<T, Perform> perform = it -> new Perform(key.apply(it), saga, request.apply(it), content.apply(it), plan.content() == Plan.Content.UPDATES_WITHOUT_EQUALS ? new int[0] : null);
+        Function<T, List<String>> content =
+                it -> plan.quotesUpdates(part) ? order.apply(it).basket().updates() : List.of();
+        Function<T, Perform> perform = it -> new Perform(
+                key.apply(it),
+                saga,
+                request.apply(it),
+                content.apply(it),
+                plan.content() == Plan.Content.UPDATES_WITHOUT_EQUALS ? new int[0] : null);
         Function<T, Undo> undo = it -> new Undo(key.apply(it), saga, request.apply(it), content.apply(it));
         Retries schedule = part.retries() == 0 ? Retries.NONE : Retries.times(part.retries(), ofMillis(100));
         Retries untilUndone = Retries.times(100, ofMillis(200));
@@ -39,14 +45,17 @@ record Steps(Plan plan, Part part, Family family, boolean omitsFirstReminder) {
                         .failsOn(reply("Refused"))
                         .retries(schedule);
             case NOTIFICATION -> step.publish(Perform.class, perform);
-            case CALL -> step.call(PERFORM, perform, with::apply).retries(schedule.except(IllegalArgumentException.class));
+            case CALL ->
+                step.call(PERFORM, perform, with::apply).retries(schedule.except(IllegalArgumentException.class));
             case WAIT -> step.completesOn(family.type("Arrived"));
             case NO_TIMEOUT -> step.completesOn(family.type("Certain"));
             case SLEEP, SLEEP_UNTIL -> throw new IllegalArgumentException(part + " is a sleep");
         };
         for (Duration after : reminders()) {
             step.remind(
-                    after, Reminder.class, it -> new Reminder(key.apply(it), saga, request.apply(it), after.toMillis()));
+                    after,
+                    Reminder.class,
+                    it -> new Reminder(key.apply(it), saga, request.apply(it), after.toMillis()));
         }
         unused = switch (part.compensation()) {
             case EVENT -> step.compensate(Undo.class, undo);

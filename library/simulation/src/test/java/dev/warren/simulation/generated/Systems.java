@@ -85,7 +85,8 @@ final class Systems implements AutoCloseable {
             partner.awaitIdle(Await.LIMIT);
             await().until(() -> count(sagas, "outbox") + count(partners, "outbox") == 0);
         } while (discardDeadLetters(service) || handled != count(sagas, "inbox") + count(partners, "inbox"));
-        String active = "select concat_ws(' ', saga, key, deadline, progress) as row from warren_sagas where step is not null";
+        String active =
+                "select concat_ws(' ', saga, key, deadline, progress) as row from warren_sagas where step is not null";
         Sql.select(sagas, active, row -> row.text("row")).forEach(it -> System.out.println("Has not ended: " + it));
     }
 
