@@ -5,7 +5,6 @@ import static dev.warren.Warehouse.pallets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import dev.warren.Warehouse.Arrived;
 import dev.warren.local.Await;
 import dev.warren.messaging.Decider;
@@ -16,6 +15,7 @@ import dev.warren.messaging.journal.JournalScan;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

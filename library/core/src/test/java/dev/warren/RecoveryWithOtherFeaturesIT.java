@@ -211,8 +211,10 @@ class RecoveryWithOtherFeaturesIT {
 
         Warren after = warehouse.start(warehouse
                 .service()
-                .handler(Arrived.class, it -> it.concurrency(2)
-                        .transactional((event, transaction) -> Workshop.store(transaction, event.pallet()))));
+                .handler(
+                        Arrived.class,
+                        it -> it.concurrency(2)
+                                .transactional((event, transaction) -> Workshop.store(transaction, event.pallet()))));
 
         warehouse.awaitDone(1);
         warehouse.awaitNoGap(after);

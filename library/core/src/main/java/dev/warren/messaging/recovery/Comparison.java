@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import org.jspecify.annotations.Nullable;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a part of the journal with what the database accounts for, in batches. Use each object once. */
 final class Comparison {

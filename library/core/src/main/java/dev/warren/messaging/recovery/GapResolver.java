@@ -119,7 +119,10 @@ final class GapResolver {
                 if (tally.hasUndone()) {
                     // A later gap would not know why these are absent, and would deliver them.
                     var delivery = new GapDelivery(context, gap);
-                    comparison(row).run(gap.offset(), it -> delivery.accept(new Comparison.Batch(List.of(), it.omitted(), it.offset())));
+                    comparison(row)
+                            .run(
+                                    gap.offset(),
+                                    it -> delivery.accept(new Comparison.Batch(List.of(), it.omitted(), it.offset())));
                 }
                 close(cause);
             }

@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import java.util.HashSet;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

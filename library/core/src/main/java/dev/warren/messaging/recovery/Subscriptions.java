@@ -1,16 +1,16 @@
 package dev.warren.messaging.recovery;
 
-import java.util.HashSet;
-import java.util.stream.Stream;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one service in {@code warren_subscriptions}, as they were read. */

@@ -20,7 +20,8 @@ final class UndoneWork {
     /** An event follows its cause by the length of a backlog. */
     private static final int REMEMBERED = 100_000;
 
-    private static final String HANDLED = "select message_id, handled_at from /*warren.*/inbox where message_id = any(?)";
+    private static final String HANDLED =
+            "select message_id, handled_at from /*warren.*/inbox where message_id = any(?)";
     private static final String PARKED =
             "select message_id from /*warren.*/dead_letters where message_id = any(?) and status = 'PARKED'";
 
@@ -56,12 +57,19 @@ final class UndoneWork {
         if (ids.isEmpty()) {
             return;
         }
-        Sql.select(context.database(), HANDLED, row -> Map.entry(row.id("message_id"), row.time("handled_at")), Sql.ids(ids))
+        Sql.select(
+                        context.database(),
+                        HANDLED,
+                        row -> Map.entry(row.id("message_id"), row.time("handled_at")),
+                        Sql.ids(ids))
                 .forEach(it -> handledAt.put(it.getKey(), it.getValue()));
         // A dead letter can be older than the compared part of the journal.
         var causes = absent.stream().flatMap(it -> it.cause().stream()).toList();
         received.addAll(Sql.select(
-                context.database(), PARKED, row -> UUID.fromString(row.text("message_id")), Sql.array("text", causes, UUID::toString)));
+                context.database(),
+                PARKED,
+                row -> UUID.fromString(row.text("message_id")),
+                Sql.array("text", causes, UUID::toString)));
     }
 
     /**
@@ -69,7 +77,9 @@ final class UndoneWork {
      * the restored inbox.
      */
     boolean isUndone(Candidate event, Instant time) {
-        var handled = inboxIdsOfCause(event).flatMap(it -> Stream.ofNullable(handledAt.get(it))).toList();
+        var handled = inboxIdsOfCause(event)
+                .flatMap(it -> Stream.ofNullable(handledAt.get(it)))
+                .toList();
         boolean isRepeated =
                 !handled.isEmpty() || event.cause().filter(received::contains).isPresent();
         return isRepeated
