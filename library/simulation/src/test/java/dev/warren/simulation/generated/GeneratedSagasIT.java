@@ -2,6 +2,7 @@ package dev.warren.simulation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import dev.warren.simulation.SagaVerifier;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,10 @@ import org.junit.jupiter.api.Test;
 class GeneratedSagasIT {
 
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
-    private static final int FAMILIES_PER_ROUND = IS_LONG ? 25 : 12;
+
+    /** The work of a round grows with the square of a family's size. */
+    private static final List<Integer> FAMILY_SIZES = IS_LONG ? Collections.nCopies(25, 2) : List.of(20, 2, 2);
+
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
     private static final int ROUNDS_AT_ONCE = 5;
 
@@ -57,8 +61,8 @@ class GeneratedSagasIT {
     private void run(long seed) {
         try {
             var planner = new Planner(seed, GeneratedSagasIT::isAccepted);
-            var families = Stream.generate(() -> new Family(List.of(planner.next(), planner.next())))
-                    .limit(FAMILIES_PER_ROUND)
+            var families = FAMILY_SIZES.stream()
+                    .map(size -> new Family(Stream.generate(planner::next).limit(size).toList()))
                     .toList();
             try (var systems = new Systems(families, seed)) {
                 new Round(families, systems, seed).run(report);
@@ -76,9 +80,14 @@ class GeneratedSagasIT {
         extras.removeAll(EnumSet.range(Feature.UPDATE, Feature.EXTENDING_UPDATE));
         var steps = new Plan(plan.name(), plan.stages(), extras, 0, Plan.Content.NOTHING, Plan.Change.NONE);
         try {
-            // The releases differ only in their last step, so each plan is verified in one of them.
-            Release<?> release = plan.name().hashCode() % 2 == 0 ? Release.FIRST : Release.SECOND;
-            verify(steps, release);
+            // The releases differ only in their last step, so the long form verifies each plan in one of them.
+            boolean isEven = plan.name().hashCode() % 2 == 0;
+            if (!IS_LONG || isEven) {
+                verify(steps, Release.FIRST);
+            }
+            if (!IS_LONG || !isEven) {
+                verify(steps, Release.SECOND);
+            }
         } catch (AssertionError fault) {
             boolean isComplete =
                     plan.parts().stream().noneMatch(it -> it.compensation() == Part.Compensation.FORGOTTEN);
