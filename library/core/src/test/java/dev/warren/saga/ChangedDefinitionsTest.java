@@ -89,14 +89,18 @@ class ChangedDefinitionsTest {
     }
 
     @Test
-    void a_sleep_that_has_begun_cannot_become_a_step() {
-        var run = started(rental().sleep("car", ofDays(1)).sleep("use", ofDays(1)));
+    void a_sleep_can_become_a_step_only_until_it_has_ended() {
+        var first = rental().sleep("car", ofDays(1)).sleep("use", ofDays(1));
         var next = rental().step("car", Rentals::hold).sleep("use", ofDays(1));
+        var sleeping = started(first);
+        var past = started(first);
+        past.expire();
 
-        assertThatThrownBy(() -> run.release(next)).hasMessageContaining("has become a step");
-        var later = started(rental().sleep("car", ofDays(1)).sleep("use", ofDays(1)));
-        later.expire();
-        assertThatThrownBy(() -> later.release(next)).hasMessageContaining("has become a step");
+        sleeping.release(next);
+        sleeping.expire();
+
+        assertThat(sleeping.events).containsExactly(new Hold("R", 3));
+        assertThatThrownBy(() -> past.release(next)).hasMessageContaining("has become a step");
     }
 
     /** A reminder after an even number of days publishes another class. */

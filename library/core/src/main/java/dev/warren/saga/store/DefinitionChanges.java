@@ -65,12 +65,11 @@ final class DefinitionChanges<T> {
                     "has begun step %s, which has become a sleep or a loop. Give it a new name, and add removedStep(\"%s\")"
                             .formatted(step.name(), step.name()));
         }
-        boolean hasSlept = state.attempts() == 0
-                && !state.succeeded()
-                && (state.status() == Status.RUNNING || state.status() == Status.COMPLETED);
+        // A sleep that is still running sends the new step when it ends.
+        boolean hasSlept = state.status() == Status.COMPLETED && state.attempts() == 0 && !state.succeeded();
         if (hasSlept && !step.isControl()) {
             throw new UnreadableStateException(
-                    "has begun the sleep %s, which has become a step. Give it a new name, and add removedStep(\"%s\")"
+                    "has finished the sleep %s, which has become a step. Give it a new name, and add removedStep(\"%s\")"
                             .formatted(step.name(), step.name()));
         }
     }
