@@ -45,6 +45,7 @@ class MisnamedFieldsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'TRUCKID':'t'}                                    | TRUCKID       | truckId
             {'truck-id':'t','truckId':null}                    | truck-id      | truckId
+            {'TruckId':'t','x':{'TruckId':'t','truckId':'t'}}  | TruckId       | truckId
             {'truckId':'t','Gross Weight':9}                   | Gross Weight  | grossWeight
             {'driver':{'licence_class':'C'}}                   | licence_class | licenceClass
             {'pallets':[{'boxCount':1},{'box.count':2}]}       | box.count     | boxCount
@@ -61,6 +62,7 @@ class MisnamedFieldsTest {
                 "{}",
                 "{'truckId':'t','trailerId':{'truck_id':'u'},'pallets':[{'colour':{'box_count':1}}]}",
                 "{'truck_id':'t','truckId':'t'}",
+                "{'truck_id':'t','truckId':'t','byDock':{'truck_id':{}},'trailer':{'truck_id':'u'}}",
                 "{'gross_weight':9,'mass':9}",
                 "{'truck_id':null}",
                 "{'byDock':{'truck_id':{}}}"

@@ -123,7 +123,8 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     false,
                     failure -> kept.stream().anyMatch(it -> it.isInstance(failure)),
                     () -> {},
-                    failure -> Signal.RETRY);
+                    failure -> Signal.RETRY,
+                    false);
         }
         if (!context.containsBean(DataSource.class)) {
             return USUAL;

@@ -86,7 +86,8 @@ final class ManagedTransactions {
                 declared.isReadOnly().orElse(false),
                 failure -> declared.getDontRollbackOn().stream().anyMatch(it -> it.isInstance(failure)),
                 () -> {},
-                failure -> Signal.RETRY);
+                failure -> Signal.RETRY,
+                declared.getPropagationBehavior() != TransactionDefinition.Propagation.SUPPORTS);
     }
 
     private record OwnTransactions(ManagedTransactions all, Optional<Isolation> isolation, Optional<Duration> timeout)

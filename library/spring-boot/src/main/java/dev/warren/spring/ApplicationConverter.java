@@ -28,13 +28,15 @@ final class ApplicationConverter {
     private final @Nullable MessageConverter converter;
     private final @Nullable CheckedCodec mapper;
     private final int candidates;
+    private final PayloadConverter payloads;
     private final Set<String> reportedQueues = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> toCompare = ConcurrentHashMap.newKeySet();
 
-    private ApplicationConverter(@Nullable MessageConverter converter, int candidates) {
+    private ApplicationConverter(@Nullable MessageConverter converter, int candidates, PayloadConverter payloads) {
         this.converter = converter;
         this.mapper = converter == null ? null : mapperOf(converter);
         this.candidates = candidates;
+        this.payloads = payloads;
     }
 
     /** Prefers the converter of the default container factory. Returns empty if the application has none at all. */
@@ -51,9 +53,14 @@ final class ApplicationConverter {
         if (all.isEmpty()) {
             beans.getBeanProvider(MessageConverter.class).forEach(all::add);
         }
-        return all.isEmpty()
+        var payloads = PayloadConverter.find(beans);
+        return all.isEmpty() && payloads.registrars().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size()));
+                : Optional.of(new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size(), payloads));
+    }
+
+    PayloadConverter payloads() {
+        return payloads;
     }
 
     /** Only Spring's own JSON converters are known to give the body to their mapper as it is. */

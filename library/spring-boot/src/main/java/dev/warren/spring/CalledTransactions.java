@@ -29,8 +29,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports the isolation level of each transaction that application code asks for to {@link CalledMethods}. Spring
- * ignores it in a transaction that is already open, and its own check for that would apply to the whole application.
+ * Reports the transactions that application code asks for to {@link CalledMethods}. Spring ignores their isolation
+ * level in a transaction that is already open, and its own check for that would apply to the whole application.
  */
 final class CalledTransactions implements BeanPostProcessor, SmartInitializingSingleton {
     private static final Logger log = LoggerFactory.getLogger(CalledTransactions.class);
@@ -81,7 +81,7 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
     }
 
     private static void observeTemplate(@Nullable Object candidate, String bean) {
-        if (candidate instanceof TransactionTemplate template && CalledMethods.isStrict(template.getIsolationLevel())) {
+        if (candidate instanceof TransactionTemplate template && needsCheck(template)) {
             PlatformTransactionManager manager = template.getTransactionManager();
             if (manager != null && !(manager instanceof CheckedManager)) {
                 template.setTransactionManager(new CheckedManager(manager, "The TransactionTemplate of " + bean));
@@ -89,14 +89,19 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
         }
     }
 
+    private static boolean needsCheck(TransactionDefinition definition) {
+        return suspends(definition) || CalledMethods.isStrict(definition.getIsolationLevel());
+    }
+
+    private static boolean suspends(TransactionDefinition definition) {
+        return definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                || definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
+    }
+
     private static void check(TransactionDefinition definition, String caller, Supplier<@Nullable Object> manager) {
-        boolean mayJoin = switch (definition.getPropagationBehavior()) {
-            case TransactionDefinition.PROPAGATION_REQUIRES_NEW,
-                    TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
-                    TransactionDefinition.PROPAGATION_NEVER -> false;
-            default -> true;
-        };
-        if (mayJoin) {
+        if (suspends(definition)) {
+            CalledMethods.requireNoPendingChanges(caller, it -> isCurrent(it, manager.get()));
+        } else if (definition.getPropagationBehavior() != TransactionDefinition.PROPAGATION_NEVER) {
             CalledMethods.requireIsolation(definition.getIsolationLevel(), caller, it -> isCurrent(it, manager.get()));
         }
     }
@@ -135,7 +140,7 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
         @Override
         public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> type) {
             TransactionAttribute attribute = source.getTransactionAttribute(method, type);
-            if (attribute != null && CalledMethods.isStrict(attribute.getIsolationLevel())) {
+            if (attribute != null && needsCheck(attribute)) {
                 String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
                 check(attribute, name, () -> manager(attribute, type));
             }
@@ -157,7 +162,7 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
             implements PlatformTransactionManager {
         @Override
         public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
-            if (definition != null && CalledMethods.isStrict(definition.getIsolationLevel())) {
+            if (definition != null && needsCheck(definition)) {
                 check(definition, caller, () -> manager);
             }
             return manager.getTransaction(definition);

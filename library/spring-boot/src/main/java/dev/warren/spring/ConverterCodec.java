@@ -1,6 +1,5 @@
 package dev.warren.spring;
 
-import com.rabbitmq.client.Envelope;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
@@ -10,28 +9,44 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessageProperties;
-import org.springframework.amqp.rabbit.support.DefaultMessagePropertiesConverter;
-import org.springframework.amqp.rabbit.support.MessagePropertiesConverter;
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.core.ResolvableType;
+import org.springframework.messaging.support.GenericMessage;
 
 /** Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else. */
 record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements CheckedCodec {
-    private static final MessagePropertiesConverter PROPERTIES = new DefaultMessagePropertiesConverter();
 
     @Override
     public Object read(ForeignMessage message, Type type) throws IOException {
-        if (message.isFromWarren()) {
-            try {
-                return own.read(message, type);
-            } catch (IOException writtenWithAnotherMapper) {
-                return convertOrRead(message, type);
-            }
+        return message.isFromWarren() ? readWithBoth(message, type) : convertOrRead(message, type);
+    }
+
+    /** Another publisher can set the same properties as Warren, and Warren can write with the application's mapper. */
+    private Object readWithBoth(ForeignMessage message, Type type) throws IOException {
+        Object read;
+        try {
+            read = own.read(message, type);
+        } catch (IOException writtenWithAnotherMapper) {
+            return convertOrRead(message, type);
         }
-        return convertOrRead(message, type);
+        Object converted;
+        try {
+            converted = convertOrRead(message, type);
+        } catch (IOException writtenWithWarrensMapper) {
+            return read;
+        }
+        return switch (TwoReadings.compare(read, converted, own)) {
+            case SAME, FIRST_HAS_MORE -> read;
+            case SECOND_HAS_MORE -> converted;
+            case DIFFERENT -> throw new IOException("""
+                    the application's MessageConverter and Warren's mapper read different values, and either may \
+                    match the publisher. Pass the converter's mapper to json(…) in a WarrenCustomizer, or set \
+                    warren.json=default to read with Warren's mapper""");
+        };
     }
 
     private Object convertOrRead(ForeignMessage message, Type type) throws IOException {
@@ -39,7 +54,7 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
         Object event = converter == null ? null : convert(converter, message, type);
         if (event == null || !ResolvableType.forType(type).toClass().isInstance(event)) {
             requireUnconverted(event);
-            return own.read(message, type);
+            return convertPayloadOrRead(message, event == null ? message.body().clone() : event, type);
         }
         try {
             application.requireNoMisnamedField(message.body(), type);
@@ -53,14 +68,48 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
         }
     }
 
-    private static Object convert(MessageConverter converter, ForeignMessage message, Type type) throws IOException {
-        var envelope = new Envelope(0, false, "", message.routingKey());
-        MessageProperties properties = PROPERTIES.toMessageProperties(message.properties(), envelope, "UTF-8");
-        properties.setConsumerQueue(message.queue());
-        properties.setInferredArgumentType(type);
+    private Object convertPayloadOrRead(ForeignMessage message, Object payload, Type type) throws IOException {
+        var converter = application.payloads().current();
+        if (converter == null || payload instanceof Map) {
+            return own.read(message, type);
+        }
+        var unconverted = new GenericMessage<>(payload, SentHeaders.of(message));
+        Class<?> raw = ResolvableType.forType(type).toClass();
+        Object converted = attempt(() -> converter.fromMessage(unconverted, raw));
+        if (converted == null) {
+            return own.read(message, type);
+        }
+        Object read;
         try {
-            // A converter may change the body, which a dead letter must keep.
-            return converter.fromMessage(new Message(message.body().clone(), properties));
+            read = own.read(message, type);
+        } catch (IOException writtenWithAnotherMapper) {
+            return requireWithoutTypeArguments(converted, type);
+        }
+        TwoReadings readings = TwoReadings.compare(read, converted, own);
+        return readings == TwoReadings.FIRST_HAS_MORE || (readings == TwoReadings.SAME && !raw.equals(type))
+                ? read
+                : requireWithoutTypeArguments(converted, type);
+    }
+
+    /** Such a converter takes type arguments only from the parameter of a method. */
+    private static Object requireWithoutTypeArguments(Object converted, Type type) throws IOException {
+        if (type instanceof Class) {
+            return converted;
+        }
+        throw failure("of a RabbitListenerConfigurer cannot read the generic type " + type.getTypeName());
+    }
+
+    private static @Nullable Object convert(MessageConverter converter, ForeignMessage message, Type type)
+            throws IOException {
+        MessageProperties properties = SentHeaders.properties(message);
+        properties.setInferredArgumentType(type);
+        // A converter may change the body, which a dead letter must keep.
+        return attempt(() -> converter.fromMessage(new Message(message.body().clone(), properties)));
+    }
+
+    private static @Nullable Object attempt(Supplier<@Nullable Object> conversion) throws IOException {
+        try {
+            return conversion.get();
         } catch (RuntimeException e) {
             // Jackson quotes the body, which may be personal, from the second line on.
             throw failure("failed: "

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.amqp.AmqpConnectException;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Declarable;
 import org.springframework.amqp.core.Declarables;
@@ -80,6 +81,10 @@ final class DeclarableBeans implements SmartLifecycle {
                 problems.allEnded("The application's Queue, Exchange and Binding beans are declared");
             } catch (RuntimeException e) {
                 hasFailed = true;
+                if (e instanceof AmqpConnectException) {
+                    // An exclusive queue has ended with its connection, and Warren may own it by the next attempt.
+                    takenOver.clear();
+                }
                 if (!stopping.isDone()) {
                     problems.occurred(
                             "declaring",

@@ -54,12 +54,9 @@ final class Jackson3Reader {
     }
 
     Object read(byte[] json, Type type) throws IOException {
-        var misnamed = new MisnamedFields();
-        Object value = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)))
-                .withHandler(new UnknownFields(misnamed))
-                .readValue(json);
-        misnamed.requireNoLoss(json);
-        return value;
+        ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
+        return MisnamedFields.read(
+                json, (body, misnamed) -> reader.withHandler(new UnknownFields(misnamed)).readValue(body));
     }
 
     private final class UnknownFields extends DeserializationProblemHandler {

@@ -1,13 +1,17 @@
 package dev.warren.spring;
 
 import dev.warren.Event;
+import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.handlers.Completion;
-import dev.warren.messaging.handlers.Signature;
+import dev.warren.messaging.handlers.CurrentMessage;
 import dev.warren.messaging.handlers.Signature.Parameter;
+import dev.warren.messaging.handlers.Signature;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Flow;
@@ -66,16 +70,12 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
             return header(parameter, header);
         }
         if (parameter.hasParameterAnnotation(Headers.class) || resolved == MessageHeaders.class) {
-            return new Parameter(
-                    null,
-                    (event, message) ->
-                            new MessageHeaders(new HashMap<>(message.get().headers())));
+            return new Parameter(null, (event, message) -> new MessageHeaders(headers(message.get())));
         }
         if (parameter.getParameterType() == Message.class) {
             return new Parameter(
                     ResolvableType.forType(resolved).getGeneric(0).getType(),
-                    (event, message) -> new GenericMessage<>(
-                            event, new HashMap<>(message.get().headers())));
+                    (event, message) -> new GenericMessage<>(event, headers(message.get())));
         }
         Payload payload = parameter.getParameterAnnotation(Payload.class);
         if (payload != null && !payload.expression().isEmpty()) {
@@ -88,6 +88,10 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
                 .orElseGet(() -> Parameter.of(resolved));
     }
 
+    private static Map<String, Object> headers(MessageMetadata message) {
+        return CurrentMessage.asSent().map(SentHeaders::of).orElseGet(() -> new HashMap<>(message.headers()));
+    }
+
     private Parameter header(MethodParameter parameter, Header header) {
         parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
         String key = header.name().isEmpty() ? parameter.getParameterName() : beans.resolveEmbeddedValue(header.name());
@@ -98,15 +102,31 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
                 ? null
                 : beans.resolveEmbeddedValue(header.defaultValue());
         return Parameter.header(key, value -> {
-            String text = value == null ? fallback : value;
-            if (text == null && header.required() && !parameter.isOptional()) {
+            Object sent = CurrentMessage.asSent()
+                    .map(it -> SentHeaders.of(it).get(key))
+                    .orElse(value);
+            Object given = sent == null ? fallback : sent;
+            if (given == null && header.required() && !parameter.isOptional()) {
                 throw new IllegalArgumentException("missing");
             }
-            return convert(text, parameter);
+            return convert(given, parameter);
         });
     }
 
-    private static @Nullable Object convert(@Nullable String text, MethodParameter parameter) {
+    private static @Nullable Object convert(@Nullable Object value, MethodParameter parameter) {
+        if (value == null || value instanceof String) {
+            return convertText((String) value, parameter);
+        }
+        if (parameter.nestedIfOptional().getNestedParameterType().isInstance(value)) {
+            return parameter.getParameterType() == Optional.class ? Optional.of(value) : value;
+        }
+        return value instanceof byte[] bytes
+                ? convertText(new String(bytes, StandardCharsets.UTF_8), parameter)
+                : ApplicationConversionService.getSharedInstance()
+                        .convert(value, TypeDescriptor.forObject(value), new TypeDescriptor(parameter));
+    }
+
+    private static @Nullable Object convertText(@Nullable String text, MethodParameter parameter) {
         return text == null && parameter.getParameterType() == Optional.class
                 ? Optional.empty()
                 : ApplicationConversionService.getSharedInstance()

@@ -86,7 +86,8 @@ final class ListenerTransactions {
                 attribute.isReadOnly(),
                 failure -> hasNoRollbackRule(attribute, failure),
                 transactions::flush,
-                ListenerTransactions::signal);
+                ListenerTransactions::signal,
+                attribute.getPropagationBehavior() != TransactionDefinition.PROPAGATION_SUPPORTS);
     }
 
     /** Under Spring AMQP, a listener without a transaction keeps what it did before it acknowledged a message. */
@@ -97,7 +98,8 @@ final class ListenerTransactions {
                 false,
                 failure -> signal(failure) == Signal.ACKNOWLEDGE && transactions.canCommit(),
                 transactions::flush,
-                ListenerTransactions::signal);
+                ListenerTransactions::signal,
+                false);
     }
 
     /** As in Spring AMQP, the outermost of these exceptions among the causes decides. */

@@ -8,18 +8,24 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.encoding.ForeignMessage;
+import java.time.OffsetDateTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.Message;
+import org.springframework.amqp.rabbit.annotation.RabbitListenerAnnotationBeanPostProcessor;
+import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The differential test in tools/spring-versions compares the usual cases with Spring AMQP itself. */
@@ -47,6 +53,60 @@ class ConverterCodecTest {
         var message = new ForeignMessage(
                 "readings", "", properties, body.replace('\'', '"').getBytes(UTF_8), false);
         return ((ForeignMessage.Reader) service(setting).contract().read()).read(TYPE, message);
+    }
+
+    record Visit(String guestName, OffsetDateTime at) {}
+
+    private Object readVisit(String body, boolean isFromWarren) {
+        var service = Warren.service("meters").event(Visit.class, "meter.visited.v1");
+        ApplicationJson.apply(null, service, beans);
+        var properties =
+                new BasicProperties.Builder().contentType("application/json").build();
+        var message = new ForeignMessage(
+                "visits", "", properties, body.replace('\'', '"').getBytes(UTF_8), isFromWarren);
+        return ((ForeignMessage.Reader) service.publishes(Visit.class).contract().read())
+                .read("meter.visited.v1", message);
+    }
+
+    private static JsonMapper readingMilliseconds() {
+        return JsonMapper.builder()
+                .disable(DateTimeFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS)
+                .build();
+    }
+
+    @Test
+    void a_message_that_may_be_from_warren_is_refused_if_the_converter_reads_another_value() {
+        beans.registerSingleton("converter", new JacksonJsonMessageConverter(readingMilliseconds()));
+
+        assertThatThrownBy(() -> readVisit("{'at':86400000}", true))
+                .hasMessageContainingAll("different values", "json(");
+        assertThat(readVisit("{'guestName':'Ada','at':'2020-01-01T10:00:00+02:00'}", true))
+                .isEqualTo(new Visit("Ada", OffsetDateTime.parse("2020-01-01T10:00:00+02:00")));
+    }
+
+    @Test
+    void a_message_from_warren_keeps_the_values_that_the_converter_would_skip() {
+        var snake = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        beans.registerSingleton("converter", new JacksonJsonMessageConverter(snake.build()) {});
+
+        assertThat(readVisit("{'guestName':'Ada'}", true)).isEqualTo(new Visit("Ada", null));
+    }
+
+    @Test
+    void the_converter_of_a_listener_configurer_is_used() {
+        var methods = new DefaultMessageHandlerMethodFactory();
+        methods.setMessageConverter(
+                new org.springframework.messaging.converter.JacksonJsonMessageConverter(readingMilliseconds()));
+        RabbitListenerConfigurer configurer = registrar -> registrar.setMessageHandlerMethodFactory(methods);
+        var listeners = new RabbitListenerAnnotationBeanPostProcessor();
+        beans.registerSingleton("configurer", configurer);
+        beans.registerSingleton("listeners", listeners);
+        listeners.setEndpointRegistry(new RabbitListenerEndpointRegistry());
+        listeners.setBeanFactory(beans);
+        listeners.afterSingletonsInstantiated();
+
+        assertThat(readVisit("{'at':86400000}", false))
+                .isEqualTo(new Visit(null, OffsetDateTime.parse("1970-01-02T00:00:00Z")));
     }
 
     private void addFactory(String name, MessageConverter converter) {

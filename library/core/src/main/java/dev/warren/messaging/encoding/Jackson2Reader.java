@@ -52,13 +52,12 @@ final class Jackson2Reader {
     }
 
     Object read(byte[] json, Type type) throws IOException {
-        var misnamed = new MisnamedFields();
         ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
-        Object value = ZoneIds.withZones(mapper, reader, json)
-                .withHandler(new UnknownFields(misnamed))
-                .readValue(json);
-        misnamed.requireNoLoss(json);
-        return value;
+        return MisnamedFields.read(
+                json,
+                (body, misnamed) -> ZoneIds.withZones(mapper, reader, body)
+                        .withHandler(new UnknownFields(misnamed))
+                        .readValue(body));
     }
 
     private final class UnknownFields extends DeserializationProblemHandler {

@@ -2,6 +2,7 @@ package dev.warren.messaging.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,19 +20,38 @@ public final class MisnamedFields {
 
     private record Suspect(Class<?> owner, String unknown, String known, List<String> aliases) {
         /** A publisher may send both spellings, for example while it renames a field. */
-        boolean isLostIn(JsonNode node) {
-            if (node.hasNonNull(unknown)
+        boolean keepOnlyWhereLost(JsonNode node) {
+            boolean isLost = node.hasNonNull(unknown)
                     && !node.hasNonNull(known)
-                    && aliases.stream().noneMatch(node::hasNonNull)) {
-                return true;
+                    && aliases.stream().noneMatch(node::hasNonNull);
+            if (!isLost && node instanceof ObjectNode object) {
+                object.remove(unknown);
             }
             for (JsonNode child : node) {
-                if (isLostIn(child)) {
-                    return true;
-                }
+                isLost |= keepOnlyWhereLost(child);
             }
-            return false;
+            return isLost;
         }
+
+        /** Only the mapper knows which objects belong to the owner, and not to a map or another class. */
+        boolean isLostIn(byte[] json, Reader reader) throws IOException {
+            JsonNode message = JSON.readTree(json);
+            if (!keepOnlyWhereLost(message)) {
+                return false;
+            }
+            var remaining = new MisnamedFields();
+            try {
+                var unused = reader.read(JSON.writeValueAsBytes(message), remaining);
+                return remaining.suspects.contains(this);
+            } catch (IOException | RuntimeException needsRemovedField) {
+                return true;
+            }
+        }
+    }
+
+    /** Reads a message, and adds the fields that it skips. */
+    public interface Reader {
+        Object read(byte[] json, MisnamedFields misnamed) throws IOException;
     }
 
     private final Set<Suspect> suspects = new LinkedHashSet<>();
@@ -61,15 +81,14 @@ public final class MisnamedFields {
     }
 
     /** @throws MisnamedFieldException if one of the fields has a value that its known counterpart lacks */
-    public void requireNoLoss(byte[] json) throws IOException {
-        if (suspects.isEmpty()) {
-            return;
-        }
-        JsonNode message = JSON.readTree(json);
-        for (Suspect suspect : suspects) {
-            if (suspect.isLostIn(message)) {
+    public static Object read(byte[] json, Reader reader) throws IOException {
+        var misnamed = new MisnamedFields();
+        Object value = reader.read(json, misnamed);
+        for (Suspect suspect : misnamed.suspects) {
+            if (suspect.isLostIn(json, reader)) {
                 throw new MisnamedFieldException(suspect.owner(), suspect.unknown(), suspect.known());
             }
         }
+        return value;
     }
 }

@@ -51,7 +51,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
     }
 
     /** Undoes {@link #identified}. Returns null unless the message is from a source and has no envelope. */
-    static @Nullable ForeignMessage asSent(BasicProperties properties, byte[] body) {
+    public static @Nullable ForeignMessage asSent(BasicProperties properties, byte[] body) {
         String queue = Headers.text(properties, QUEUE);
         if (queue == null || ContentTypes.mediaType(properties.getContentType()).equals(ContentTypes.MASS_TRANSIT)) {
             return null;

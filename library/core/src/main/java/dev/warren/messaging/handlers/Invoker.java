@@ -56,7 +56,7 @@ final class Invoker {
         Thread.interrupted();
         try (var watched = monitor.watch(task);
                 var traced = Traces.span(invocation.trace()).makeCurrent()) {
-            task.handler().body().call(invocation);
+            CurrentMessage.callHandler(task, invocation);
             return aborted ? new IllegalStateException("The service stopped before the handler returned") : null;
         } catch (Throwable e) {
             return describable(e);

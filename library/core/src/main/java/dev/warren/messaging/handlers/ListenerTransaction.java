@@ -20,6 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param keepsChanges whether a no-rollback rule matches a failure
  * @param flush writes what the framework has deferred, so that a failure in it counts against this event
  * @param signal what the framework's own listeners mean by an exception
+ * @param isDeclared whether the listener would also have this transaction without Warren
  */
 @ApiStatus.Internal
 public record ListenerTransaction(
@@ -28,7 +29,8 @@ public record ListenerTransaction(
         boolean readOnly,
         Predicate<Throwable> keepsChanges,
         Runnable flush,
-        Function<Throwable, Signal> signal) {
+        Function<Throwable, Signal> signal,
+        boolean isDeclared) {
 
     public enum Signal {
         RETRY,
@@ -39,15 +41,15 @@ public record ListenerTransaction(
     /** For a listener without a transaction annotation. */
     public static ListenerTransaction usual(Runnable flush) {
         return new ListenerTransaction(
-                Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY);
+                Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY, false);
     }
 
     public interface Call {
         void run() throws Exception;
     }
 
-    public void run(Connection transaction, Call listener) throws Exception {
-        try (var methods = CalledMethods.begin(transaction, isolation)) {
+    public void run(Connection transaction, boolean hasOwnQueues, Call listener) throws Exception {
+        try (var methods = CalledMethods.begin(transaction, this, hasOwnQueues)) {
             try (var calls = AdvisedCalls.begin(transaction, this)) {
                 if (readOnly) {
                     runReadOnly(transaction, listener);

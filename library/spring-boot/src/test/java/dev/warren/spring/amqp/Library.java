@@ -18,12 +18,17 @@ import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.core.TopicExchange;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import org.springframework.amqp.support.AmqpHeaders;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** An application after each recipe of the migration page. */
@@ -46,7 +51,29 @@ class Library {
         BookId {}
     }
 
+    static class Shelves {
+        @Autowired
+        JdbcTemplate database;
+
+        @Transactional
+        public void add(String book) {
+            database.update("insert into shelved values (?)", book);
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void separately() {}
+
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void outside() {}
+
+        @Transactional(propagation = Propagation.NEVER)
+        public void never() {}
+    }
+
     static class Listeners {
+        @Autowired
+        Shelves shelves;
+
         final List<String> handled = new CopyOnWriteArrayList<>();
 
         @Autowired
@@ -74,6 +101,50 @@ class Library {
             handled.add("evict " + loan.book());
         }
 
+        @WarrenListener(queues = "shelving", retries = 0)
+        public void shelve(Loan steps) {
+            for (String step : steps.book().split(" ", -1)) {
+                switch (step) {
+                    case "separately" -> shelves.separately();
+                    case "outside" -> shelves.outside();
+                    case "never" -> shelves.never();
+                    default -> shelves.add(step);
+                }
+            }
+            handled.add("shelve " + steps.book());
+        }
+
+        @WarrenListener(queues = "audited")
+        @Transactional
+        public void audit(Loan loan) {
+            shelves.add(loan.book());
+            shelves.separately();
+            handled.add("audit " + loan.book());
+        }
+
+        @WarrenListener(queues = "labelled", retries = 1, retryDelay = "10ms")
+        public void label(
+                Message<Loan> loan,
+                @Header("genres") List<String> genres,
+                @Header("floor") long floor,
+                @Header(name = "contentType", required = false) String contentType,
+                MessageMetadata message) {
+            var headers = loan.getHeaders();
+            handled.add(List.of(
+                            genres.getLast(),
+                            floor,
+                            contentType,
+                            headers.get("floor", Integer.class),
+                            headers.get("priority", Integer.class),
+                            headers.get(AmqpHeaders.RECEIVED_ROUTING_KEY),
+                            headers.get(AmqpHeaders.CORRELATION_ID),
+                            headers.get(AmqpHeaders.REPLY_TO))
+                    .toString());
+            if (message.attempt() == 1) {
+                throw new IllegalStateException("the printer is busy");
+            }
+        }
+
         @WarrenListener(queues = "lost")
         public void lose(BookId book) {
             handled.add("lose " + book.value());
@@ -98,6 +169,11 @@ class Library {
     }
 
     @Bean
+    static Shelves shelves() {
+        return new Shelves();
+    }
+
+    @Bean
     static Listeners listeners() {
         return new Listeners();
     }
@@ -119,6 +195,9 @@ class Library {
                 new Queue("renewed"),
                 new Queue("returned"),
                 new Queue("lost"),
+                new Queue("shelving"),
+                new Queue("audited"),
+                new Queue("labelled"),
                 new Queue("notes"),
                 new Queue("forgotten"),
                 overdue,

@@ -25,6 +25,7 @@ import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 @Tag("slow")
 class MovingFromAmqpIT {
@@ -108,6 +109,42 @@ class MovingFromAmqpIT {
 
     private static String owner(String queue) {
         return vhost.admin().get(queue).at("/owner_pid_details/name").asText();
+    }
+
+    @Test
+    void only_a_listener_that_expects_its_changes_to_be_committed_cannot_leave_its_transaction()
+            throws InterruptedException {
+        var database = application.getBean(JdbcTemplate.class);
+        database.execute("create table shelved (book text)");
+
+        for (String steps : List.of("Emma separately", "Dune outside", "never", "separately outside Ulysses")) {
+            send("", "shelving", "{'book':'" + steps + "'}");
+        }
+        send("", "audited", "{'book':'Ivanhoe'}");
+
+        awaitHandled("shelve separately outside Ulysses", "audit Ivanhoe");
+        await().untilAsserted(() -> assertThat(database.queryForList("select reason from dead_letters", String.class))
+                .hasSize(3)
+                .allMatch(it -> it.contains("transactional = false")));
+        assertThat(database.queryForList("select book from shelved", String.class))
+                .containsExactlyInAnyOrder("Ulysses", "Ivanhoe");
+    }
+
+    @Test
+    void headers_keep_their_types_and_include_the_properties_also_in_a_retry() throws InterruptedException {
+        rabbit.send(
+                "labelled",
+                MessageBuilder.withBody("{}".getBytes(UTF_8))
+                        .setContentType("application/json")
+                        .setHeader("genres", List.of("crime", "satire"))
+                        .setHeader("floor", 2)
+                        .setPriority(4)
+                        .setCorrelationId("c7")
+                        .setReplyTo("desk")
+                        .build());
+
+        String expected = "[satire, 2, application/json, 2, 4, labelled, c7, desk]";
+        awaitHandled(expected, expected);
     }
 
     @Test

@@ -1,0 +1,31 @@
+package dev.warren.messaging.handlers;
+
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.events.PlainMessages;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Gives a framework's listener the properties that the public metadata of a message lacks. */
+@ApiStatus.Internal
+public final class CurrentMessage {
+    private static final ThreadLocal<Delivery> CURRENT = new ThreadLocal<>();
+
+    private CurrentMessage() {}
+
+    /** Returns empty unless this thread handles a message from a handler's own queues. */
+    public static Optional<ForeignMessage> asSent() {
+        return Optional.ofNullable(CURRENT.get()).map(it -> PlainMessages.asSent(it.properties(), it.body()));
+    }
+
+    static void callHandler(Task task, Invocation invocation) throws Exception {
+        if (!task.handler().sources().isEmpty()) {
+            CURRENT.set(task.delivery());
+        }
+        try {
+            task.handler().body().call(invocation);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+}
