@@ -20,7 +20,10 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.ordering.CatchUpOrder;
+import dev.warren.messaging.ordering.CatchUpOrder.OrderedHandler;
 import dev.warren.messaging.ordering.HeldEventSweep;
+import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
@@ -84,6 +87,7 @@ public final class Handlers implements QueueConsumer {
     private final Monitor monitor;
     private final Invoker invoker;
     private final ServicePauses pauses;
+    private final CatchUpOrder journal;
     private final Map<String, Guard> guards = new HashMap<>();
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
@@ -122,6 +126,7 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
+        journal = new CatchUpOrder(deliveries.journal(), orderedHandlers(), environment.machine().clock());
         var broker =
                 new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
@@ -166,9 +171,20 @@ public final class Handlers implements QueueConsumer {
         Waits.thread("handler-timer", this::inspect).start();
     }
 
+    private List<OrderedHandler> orderedHandlers() {
+        return application.handlers().stream()
+                .filter(HandlerDefinition::ordered)
+                .map(it -> new OrderedHandler(
+                        new Turns(service, it.givenName()), it.type(), !application.batched().contains(it.name())))
+                .toList();
+    }
+
     @Override
     public List<String> checkStoredState() throws SQLException {
         List<String> problems = Sql.transact(environment.database(), application.storedStateCheck());
+        if (problems.isEmpty() && service.catchesUp()) {
+            Sql.transact(environment.database(), journal::begin);
+        }
         if (problems.isEmpty() && !queues.names().isEmpty()) {
             followPauses();
         }
@@ -248,7 +264,7 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public CatchUp.Handler journal() {
-        return deliveries.journal();
+        return journal;
     }
 
     @Override

@@ -59,6 +59,9 @@ public final class CatchUp {
 
         /** @param acknowledged called once this delivery and all before it are handled and acknowledged */
         void skip(Delivery delivery, Runnable acknowledged);
+
+        /** Called in the transaction that records the end of the catch-up. */
+        default void caughtUp(java.sql.Connection transaction) throws SQLException {}
     }
 
     /** @param prefetch deliveries that may be unacknowledged at a time */
@@ -120,12 +123,13 @@ public final class CatchUp {
     }
 
     private void record() throws SQLException {
-        Sql.transact(
-                surroundings.database(),
-                transaction -> Sql.update(
-                        transaction,
-                        "insert into /*warren.*/caught_up (at) values (?) on conflict do nothing",
-                        surroundings.clock().instant()));
+        Sql.transact(surroundings.database(), transaction -> {
+            handler.caughtUp(transaction);
+            return Sql.update(
+                    transaction,
+                    "insert into /*warren.*/caught_up (at) values (?) on conflict do nothing",
+                    surroundings.clock().instant());
+        });
     }
 
     private boolean read() throws IOException, TimeoutException, SQLException, InterruptedException {
