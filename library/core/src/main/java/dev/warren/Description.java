@@ -169,6 +169,12 @@ final class Description {
         return upcast == null ? event : upcast(upcast.to());
     }
 
+    /** Returns the name that each old version has after all upcasts. */
+    Map<String, String> newestTypes() {
+        return upcasts.keySet().stream()
+                .collect(Collectors.toMap(it -> definition(it).name(), it -> definition(upcast(it)).name()));
+    }
+
     Participant participant() {
         if (givenParticipant != null) {
             return givenParticipant;

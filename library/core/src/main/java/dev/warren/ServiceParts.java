@@ -112,7 +112,8 @@ final class ServiceParts {
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
-                sagas.release::beforeStart));
+                sagas.release::beforeStart,
+                service.newestTypes()));
         return engine.service();
     }
 

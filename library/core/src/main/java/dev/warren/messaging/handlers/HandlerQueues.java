@@ -43,7 +43,7 @@ final class HandlerQueues {
     private final Broker broker;
     private final BiConsumer<String, Delivery> receiver;
     private final Map<String, HandlerDefinition> handlers = new TreeMap<>();
-    private final Set<String> batched;
+    private final Handlers.Application application;
     private final Map<String, List<Listener>> listeners = new ConcurrentHashMap<>();
     private final Map<String, SourceQueue> sources = new ConcurrentHashMap<>();
     private final Map<String, Channel> channels = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ final class HandlerQueues {
         this.service = service;
         this.broker = broker;
         this.receiver = receiver;
-        batched = application.batched();
+        this.application = application;
         application.handlers().forEach(handler -> handlers.put(handler.name(), handler));
     }
 
@@ -82,7 +82,7 @@ final class HandlerQueues {
     }
 
     private int prefetch(HandlerDefinition handler) {
-        if (batched.contains(handler.name())) {
+        if (application.batched().contains(handler.name())) {
             // Only a full batch keeps sagas from timing out while their replies wait in the queue.
             return broker.prefetch();
         }
@@ -206,19 +206,30 @@ final class HandlerQueues {
 
     synchronized void pause(String name) throws InterruptedException {
         pausedHere.add(known(name).name());
-        stop(name);
+        for (String version : versions(name)) {
+            stop(version);
+        }
     }
 
     synchronized void resume(String name) {
         pausedHere.remove(known(name).name());
-        continueUnlessPaused(name);
+        versions(name).forEach(this::continueUnlessPaused);
+    }
+
+    /** Returns the name, and the names that the same handler has for old versions of its event. */
+    private List<String> versions(String name) {
+        return names().stream().filter(it -> isAmong(Set.of(name), it)).toList();
+    }
+
+    private boolean isAmong(Set<String> names, String name) {
+        return names.contains(name) || names.contains(application.newestName(known(name)));
     }
 
     /** @param names of all handlers that are paused in the whole service */
     synchronized void pauseEverywhere(Set<String> names) throws InterruptedException {
         pausedEverywhere = names;
         for (String name : names()) {
-            if (names.contains(name)) {
+            if (isAmong(names, name)) {
                 stop(name);
             } else {
                 continueUnlessPaused(name);
@@ -243,7 +254,7 @@ final class HandlerQueues {
 
     private void continueUnlessPaused(String name) {
         HandlerDefinition handler = known(name);
-        if (!pausedHere.contains(name) && !pausedEverywhere.contains(name) && paused.remove(name)) {
+        if (!isAmong(pausedHere, name) && !isAmong(pausedEverywhere, name) && paused.remove(name)) {
             log.info("Handler {} is resumed", name);
             if (handler.hasOwnQueue() && consuming && !closed) {
                 listen(handler);

@@ -62,6 +62,7 @@ public final class Handlers implements QueueConsumer {
      * @param relayIfCommitted see {@link Environment}
      * @param batched the names of the handlers whose messages go to the service's decider instead of their body
      * @param storedStateCheck see {@link #checkStoredState}
+     * @param upcasts the type that each old version has after all upcasts
      */
     public record Application(
             List<HandlerDefinition> handlers,
@@ -69,7 +70,24 @@ public final class Handlers implements QueueConsumer {
             boolean managesTransactions,
             Consumer<List<Message>> relayIfCommitted,
             Set<String> batched,
-            Sql.Work<List<String>> storedStateCheck) {}
+            Sql.Work<List<String>> storedStateCheck,
+            Map<String, String> upcasts) {
+
+        public Application(
+                List<HandlerDefinition> handlers,
+                List<ConsumeInterceptor> interceptors,
+                boolean managesTransactions,
+                Consumer<List<Message>> relayIfCommitted,
+                Set<String> batched,
+                Sql.Work<List<String>> storedStateCheck) {
+            this(handlers, interceptors, managesTransactions, relayIfCommitted, batched, storedStateCheck, Map.of());
+        }
+
+        /** An unnamed handler has a name for each version of its event. Its pause and limits go by the newest. */
+        String newestName(HandlerDefinition handler) {
+            return handler.givenName() == null ? upcasts.getOrDefault(handler.type(), handler.type()) : handler.name();
+        }
+    }
 
     /** How messages arrive. */
     public record Source(Link link, Bindings bindings, EventMessages<?> messages, UnknownTypes unknownTypes) {}
@@ -144,13 +162,17 @@ public final class Handlers implements QueueConsumer {
         application.handlers().stream()
                 .filter(it -> !it.limits().isEmpty())
                 .forEach(it -> guards.computeIfAbsent(
-                        it.name(),
+                        application.newestName(it),
                         name -> new Guard(
                                 "handler " + name, it.limits(), GuardedExecution.LONGEST_WAIT, Clock.systemUTC())));
         guards.values().forEach(it -> it.measure(meters));
         var guarded = new HashMap<String, GuardedExecution>();
-        guards.forEach((name, guard) ->
-                guarded.put(name, new GuardedExecution(guard, executions, monitor, configuration.prefetch())));
+        for (var handler : application.handlers()) {
+            Guard guard = guards.get(application.newestName(handler));
+            if (guard != null) {
+                guarded.put(handler.name(), new GuardedExecution(guard, executions, monitor, configuration.prefetch()));
+            }
+        }
         var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
@@ -303,13 +325,13 @@ public final class Handlers implements QueueConsumer {
                 || (application.handlers().isEmpty() && queue.equals(service.queue()))
                 || application.handlers().stream()
                         .anyMatch(it -> it.hasOwnQueue()
-                                && isHeldBack(it.name())
+                                && isHeldBack(it)
                                 && it.queue(service).equals(queue));
     }
 
-    private boolean isHeldBack(String handler) {
-        Guard guard = guards.get(handler);
-        return queues.isPaused(handler) || (guard != null && guard.holdsBack());
+    private boolean isHeldBack(HandlerDefinition handler) {
+        Guard guard = guards.get(application.newestName(handler));
+        return queues.isPaused(handler.name()) || (guard != null && guard.holdsBack());
     }
 
     public ServicePauses pauses() {
