@@ -329,6 +329,14 @@ final class Description {
                     "%s would never erase a subject. Publish %s, or consume it in a transactional handler or a decider"
                             .formatted(name, erasingEvent.getName()));
         }
+        newestTypes().forEach((old, newest) -> {
+            if (privacy().endsWith(newest) && !privacy().endsWith(old)) {
+                throw new IllegalArgumentException(
+                        ("%s is upcast to %s, but would not erase its subject, because only the versions of that name do."
+                                        + " Remove the upcast, and publish the erasing event from a handler of the old one")
+                                .formatted(old, newest));
+            }
+        });
         erasureRules().ifPresent(ErasureRules::check);
     }
 
