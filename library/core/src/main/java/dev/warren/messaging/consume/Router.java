@@ -8,7 +8,6 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
-import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.retry.UnknownTypes;
@@ -141,8 +140,8 @@ final class Router {
         var all = routes(type).stream()
                 .filter(it -> !service.routes().isReturnQueue(it.queue()))
                 .toList();
-        // No handler's queue is bound to the publishers of plain messages.
-        boolean isOnlyCopy = isReplay || PlainMessages.isIdentified(delivery.properties());
+        // No handler's queue is bound to the publishers of plain messages and aliases.
+        boolean isOnlyCopy = isReplay || (all.size() > 1 && messages.isForeign(delivery));
         return unnamed(type)
                 .filter(it -> isAddressed(queue, delivery) || (!hasOwnQueue(it) && !isOnlyCopy))
                 .map(List::of)

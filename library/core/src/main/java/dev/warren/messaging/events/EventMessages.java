@@ -233,6 +233,13 @@ public final class EventMessages<E> {
                 delivery.body());
     }
 
+    /** Returns whether a message that can be read has come from another publisher, as plain JSON or under an alias. */
+    public boolean isForeign(Delivery delivery) {
+        return PlainMessages.isIdentified(delivery.properties())
+                || (!contract.aliases().isEmpty()
+                        && contract.aliases().containsKey(ReceivedEvents.read(delivery.properties(), delivery.body()).getType()));
+    }
+
     /** Source and id together identify a CloudEvent; a source holds no space. */
     private CloudEvent unaliased(CloudEvent event) {
         String type = contract.aliases().get(event.getType());
