@@ -332,6 +332,11 @@ public final class EventMessages<E> {
         }
     }
 
+    /** Returns whether a type erases its subject, and does not come back to this service to do so. */
+    public boolean erasesOnlyWhenPublished(String type) {
+        return contract.privacy().endsWith(type) && !participant.consumes().contains(type);
+    }
+
     /** Whose personal data ends with an event, if it is one with which it does. */
     public Optional<UUID> erased(String type, Object event) {
         return contract.privacy().endsWith(type)

@@ -18,6 +18,7 @@ import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.trace.SpanContext;
+import dev.warren.messaging.log.ProblemLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -39,6 +40,7 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Stores the events of the application and its handlers in the outbox, in their transactions. Thread-safe. */
 @ApiStatus.Internal
@@ -65,6 +67,7 @@ public final class Publisher {
             Ordering ordering,
             Function<String, @Nullable UUID> commandIds) {}
 
+    private final ProblemLog problems = new ProblemLog(LoggerFactory.getLogger(Publisher.class));
     private final EventMessages<Object> messages;
     private final Set<Class<?>> ordered;
     private final Ordering ordering;
@@ -257,6 +260,14 @@ public final class Publisher {
             throws SQLException {
         Instant time = due.truncatedTo(ChronoUnit.MILLIS);
         var message = write(transaction, id, new PublishedEvent(event, micros(time), time), causation, trace, headers);
+        String type = message.properties().getType();
+        if (messages.erasesOnlyWhenPublished(type)) {
+            problems.occurred(
+                    type,
+                    ("%s is scheduled for later, and then erases nothing in this service, which does not consume it. Add a"
+                                    + " transactional handler for it")
+                            .formatted(type));
+        }
         outbox.insertUntil(schema.on(transaction), message, time, claimAge);
         // Nothing goes out yet, but a service at rest would look too late.
         relay.accept(List.of());
