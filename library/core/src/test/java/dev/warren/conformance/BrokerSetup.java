@@ -33,8 +33,8 @@ final class BrokerSetup implements AutoCloseable {
     private final String name = "conformance-" + UUID.randomUUID();
 
     private final RabbitAdmin admin;
-    private final Channel channel;
     private final String neighbour;
+    final Channel channel;
     final Network network;
     final String applicationUri;
 
@@ -122,12 +122,19 @@ final class BrokerSetup implements AutoCloseable {
     /** Names the service's queues in which messages wait. */
     List<String> backlog() throws IOException {
         var backlog = new ArrayList<String>();
-        for (var queue : admin.queues(name)) {
-            if (queue.name().matches("shop\\..*events.*|legacy\\..*") && channel.messageCount(queue.name()) > 0) {
-                backlog.add("messages wait in " + queue.name());
+        for (String queue : queuesOfService()) {
+            if (channel.messageCount(queue) > 0) {
+                backlog.add("messages wait in " + queue);
             }
         }
         return backlog;
+    }
+
+    List<String> queuesOfService() {
+        return admin.queues(name).stream()
+                .map(queue -> queue.name())
+                .filter(queue -> queue.matches("shop\\..*events.*|legacy\\..*"))
+                .toList();
     }
 
     List<String> damageToNeighbour() throws IOException {

@@ -34,6 +34,7 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
                 union all
                 select id, case
                     when strpos(reason, '%s') > 0 then 'dead letter'
+                    when reason ~ 'rejected by' then substring(reason from 'rejected by [A-Z_]+')
                     when ? and reason ~* 'size|too large' and length > %s then 'document of ' || length
                     else 'dead letter: ' || reason end
                 from parked)
@@ -117,7 +118,7 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
         var expected = new HashMap<>(Map.of("database", "up", "broker", "up", "consuming", "yes"));
         expected.put(
                 "deadLetters",
-                database.select("select count(*) from dead_letters").getFirst());
+                database.select("select count(*) from dead_letters where status = 'PARKED'").getFirst());
         if (!lossy) {
             expected.put("progress", "up");
         }

@@ -74,7 +74,7 @@ final class DatabaseSetup implements AutoCloseable {
     }
 
     /** What {@code Tables.main} prints. */
-    private static String tablesOfWarren() throws ReflectiveOperationException {
+    static String tablesOfWarren() throws ReflectiveOperationException {
         Method script = Tables.class.getDeclaredMethod("script", String.class);
         script.setAccessible(true);
         return (String) script.invoke(null, "0");

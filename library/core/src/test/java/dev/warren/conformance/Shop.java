@@ -178,7 +178,7 @@ final class Shop {
         }
     }
 
-    private static void record(Transaction transaction, UUID id, String effect) throws SQLException {
+    static void record(Transaction transaction, UUID id, String effect) throws SQLException {
         Sql.update(transaction.connection(), "insert into effects (id, effect) values (?, ?)", id, effect);
     }
 }

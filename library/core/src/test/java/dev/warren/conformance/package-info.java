@@ -1,4 +1,4 @@
-/** Runs one workload and one checker over combinations of pools, drivers, databases, brokers and faults. */
+/** Runs workloads and one checker over combinations of environments, and over pairs of features. */
 @NullMarked
 package dev.warren.conformance;
 

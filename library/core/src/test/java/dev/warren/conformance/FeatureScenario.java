@@ -1,0 +1,234 @@
+package dev.warren.conformance;
+
+import static dev.warren.conformance.Feature.*;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.warren.ScheduledEvents;
+import dev.warren.Warren;
+import dev.warren.conformance.Parcels.Parcel;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Sends the same parcels through all features of a set: they are published, lost and recovered, wait for a pause and an
+ * outage, fail, become dead letters, are repaired, and are recovered again after a restore.
+ */
+final class FeatureScenario {
+
+    /** Enough failures to open the circuit breaker in one of two instances. */
+    private static final int CROWD = 20;
+
+    private final FeatureSet features;
+    private final ParcelSystem system;
+    private final ParcelFailures failures;
+    private final Operator operator;
+    private final Expectations expectations;
+    private final ParcelWorkload workload;
+    private final GapActions gaps;
+    private final List<DeadLetterCase> cases;
+
+    /** The parcels that do not become dead letters. */
+    private final List<Parcel> others = new ArrayList<>();
+
+    private FeatureScenario(FeatureSet features, ParcelSystem system) {
+        this.features = features;
+        this.system = system;
+        failures = system.service.failures;
+        operator = new Operator(features, system);
+        expectations = new Expectations(features, system, operator);
+        workload = new ParcelWorkload(features, system, operator);
+        gaps = new GapActions(features, system, expectations.live(), workload);
+        cases = DeadLetterCase.of(features);
+    }
+
+    /** @throws AssertionError unless each parcel takes effect once, or an operator has seen why it does not */
+    static void run(FeatureSet features, Path mail) throws Exception {
+        try (var database = ParcelSystem.newDatabase();
+                var broker = ParcelSystem.newBroker();
+                var system = new ParcelSystem(features, database, broker, mail)) {
+            new FeatureScenario(features, system).run();
+        }
+    }
+
+    private void run() throws Exception {
+        List<Parcel> parcels = plan();
+        start();
+        operator.whilePaused(() -> deliver(parcels));
+        if (features.has(CIRCUIT_BREAKER)) {
+            endOutage();
+        }
+        expectations.handled(others);
+        for (DeadLetterCase it : cases) {
+            expectations.parked(it.first());
+            expectations.handled(features.acts(ORDERED) ? List.of() : List.of(it.second()));
+        }
+        expectations.check("after the deliveries");
+        if (features.has(STORED_DECIDER) && features.hasAny(Decisions.SAGA_ACTIONS)) {
+            requireNoRepairOfDecider(others.getFirst().person());
+        }
+        if (!cases.isEmpty()) {
+            compareWithJournal("while dead letters are parked");
+            new DeadLetterActions(expectations, cases).run();
+            compareWithJournal("after the dead letters");
+        }
+        loseParcels(parcels);
+        if (features.has(CANCEL_DELAYED)) {
+            cancel();
+        }
+        finish();
+    }
+
+    private List<Parcel> plan() {
+        for (int i = 0; i < (features.has(CIRCUIT_BREAKER) ? CROWD : 2); i++) {
+            others.add(ParcelWorkload.parcel(UUID.randomUUID(), 0));
+        }
+        for (Parcel first : List.copyOf(others.subList(0, 2))) {
+            others.add(ParcelWorkload.parcel(first.person(), 1));
+            system.service.inOrder.add(first.person());
+            if (features.has(RETRIES)) {
+                failures.flaky.add(first.id());
+            }
+        }
+        for (DeadLetterCase it : cases) {
+            failures.rejected.add(it.first().id());
+            if (!it.releasesSecond()) {
+                system.service.inOrder.add(it.first().person());
+            }
+        }
+        if (features.has(RETRIES)) {
+            failures.flaky.addAll(failures.rejected);
+        }
+        if (features.has(RETRY_NOW)) {
+            failures.waitingForOperator.add(Receiver.SAGA);
+        }
+        failures.isPartnerDown = features.has(CIRCUIT_BREAKER);
+        return Stream.concat(cases.stream().flatMap(DeadLetterCase::parcels), others.stream())
+                .toList();
+    }
+
+    private void start() throws Exception {
+        system.publishers.start();
+        system.publishers.awaitBroker();
+        if (features.has(CATCH_UP)) {
+            return;
+        }
+        if (system.consumers != system.publishers) {
+            system.consumers.start();
+            system.consumers.awaitBroker();
+        }
+        system.bindAlias();
+        if (features.acts(DATABASE_RESTORE)) {
+            gaps.backUp();
+        }
+    }
+
+    private void deliver(List<Parcel> parcels) throws Exception {
+        if (features.acts(RECOVERY)) {
+            gaps.purge(parcels);
+            gaps.recover();
+        } else {
+            workload.publish(parcels);
+        }
+        if (features.has(CATCH_UP)) {
+            system.consumers.start();
+        }
+    }
+
+    private void endOutage() throws Exception {
+        operator.await("the handler's breaker opens", () -> isOpen("handler "));
+        if (features.acts(SAGA)) {
+            operator.await("the effect's breaker opens", () -> isOpen("effect " + ParcelSaga.CALL));
+        }
+        failures.isPartnerDown = false;
+    }
+
+    private boolean isOpen(String name) {
+        return system.consumers.running.stream()
+                .flatMap(it -> ((Map<?, ?>) it.health().get("circuitBreakers")).entrySet().stream())
+                .anyMatch(it -> it.getKey().toString().startsWith(name) && !it.getValue().equals("closed"));
+    }
+
+    private void requireNoRepairOfDecider(UUID key) {
+        var sagas = system.consumers.last().sagas();
+        String name = ParcelDeciders.NAME;
+        for (Operator.Step action : List.<Operator.Step>of(
+                () -> sagas.retry(name, key, "active", Operator.NAME),
+                () -> sagas.skip(name, key, "active", "note", Operator.NAME),
+                () -> sagas.cancel(name, key, "reason", Operator.NAME),
+                () -> sagas.markCompensated(name, key, "active", "note", Operator.NAME))) {
+            assertThatIllegalArgumentException().isThrownBy(action::run).withMessageContaining("hand-written decider");
+        }
+    }
+
+    private void compareWithJournal(String stage) throws Exception {
+        if (features.has(RECOVERY)) {
+            gaps.recoverNothing(stage);
+        }
+    }
+
+    private void loseParcels(List<Parcel> parcels) throws Exception {
+        if (features.acts(DATABASE_RESTORE)) {
+            failures.flaky.clear();
+            gaps.restore();
+            gaps.recover();
+            // A restore undoes what the operator did, but the journal still has the erasures.
+            expectations.handled(parcels);
+            for (DeadLetterCase it : cases) {
+                if (it.actions().has(ERASURE)) {
+                    expectations.none(it.first());
+                    expectations.none(it.second());
+                }
+            }
+            expectations.check("after the recovery of a restore");
+        }
+        for (Feature loss : List.of(RECOVERY, DATABASE_RESTORE)) {
+            if (features.has(loss) && !features.acts(loss)) {
+                gaps.recoverAnother(loss);
+            }
+        }
+        if (features.has(DISMISS_GAP)) {
+            gaps.dismiss();
+            compareWithJournal("after a dismissal");
+        }
+    }
+
+    /** A parcel that was not cancelled would be left in the outbox, and its successor must not wait for it. */
+    private void cancel() throws Exception {
+        Warren warren = system.publishers.last();
+        var scheduled = warren.operations().scheduledEvents();
+        Parcel cancelled = ParcelWorkload.parcel(UUID.randomUUID(), 0);
+        UUID id = workload.publishAt(Instant.now().plusSeconds(3_600), system.publishers.first(), cancelled);
+        assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, id))).isTrue();
+        if (features.has(RECURRING)) {
+            var kind = ScheduledEvents.Kind.RECURRING;
+            operator.await("an occurrence waits", () -> !scheduled.list(kind, ScheduledEvents.Position.START, 1).isEmpty());
+            UUID occurrence = scheduled.list(kind, ScheduledEvents.Position.START, 1).getFirst().id();
+            assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, occurrence))).isFalse();
+        } else {
+            var next = List.of(ParcelWorkload.parcel(cancelled.person(), 1));
+            workload.publish(next);
+            expectations.live().handled(next);
+            expectations.check("after a cancellation");
+        }
+    }
+
+    private void finish() throws Exception {
+        if (features.has(RECURRING)) {
+            // A release without the schedules withdraws their next occurrences.
+            system.publishers.start();
+        }
+        expectations.check("at the end");
+        operator.await(() -> system.database.select("select 'left in the outbox: ' || routing_key from " + system.outbox()));
+        operator.await(() -> system.checker.leftOver(false));
+        operator.await(() -> system.checker.wrongHealth(system.consumers.last(), false));
+        // Unacknowledged messages show only when they have returned to their queue.
+        system.consumers.close();
+        assertThat(system.checker.leftOver(false)).isEmpty();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.warren.conformance;
+
+import static dev.warren.conformance.Feature.ALIAS;
+import static dev.warren.conformance.Feature.CATCH_UP;
+import static dev.warren.conformance.Feature.LISTENER_QUEUE;
+import static dev.warren.conformance.Feature.SEPARATE_SCHEMA;
+import static dev.warren.conformance.Feature.SEVERAL_INSTANCES;
+import static dev.warren.conformance.Feature.SOURCE_QUEUE;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.WarrenBuilder;
+import dev.warren.local.TestBroker;
+import dev.warren.messaging.database.Sql;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The database, the virtual host and the instances of one run. */
+final class ParcelSystem implements AutoCloseable {
+
+    private static final Combination ENVIRONMENT = Combination.parse("NO_FAULT");
+    private static final String SENDER = "sender";
+
+    /** The saga calls refer to their instances, so they come last. */
+    private static final String TABLES = """
+            select schemaname || '.' || tablename from pg_tables
+            where schemaname in ('public', 'warren') and tablename <> 'expected' order by tablename = 'warren_saga_calls'""";
+
+    final ParcelService service;
+    final DatabaseSetup database;
+    final BrokerSetup broker;
+    final Checker checker;
+    final Instances consumers;
+
+    /** The consumers themselves, unless events must be published while those are stopped. */
+    final Instances publishers;
+
+    private final FeatureSet features;
+    private final HikariDataSource mailbox;
+
+    ParcelSystem(FeatureSet features, DatabaseSetup database, BrokerSetup broker, Path mail) throws Exception {
+        this.features = features;
+        this.database = database;
+        this.broker = broker;
+        service = new ParcelService(features);
+        checker = new Checker(ENVIRONMENT, database, broker, mail);
+        int count = features.has(SEVERAL_INSTANCES) ? 2 : 1;
+        mailbox = Instances.pool(database.applicationUrl);
+        service.mailbox = mailbox;
+        if (features.has(CATCH_UP) || features.hasAny(Decisions.GAPS)) {
+            createTables(SENDER);
+            consumers = new Instances(count, database.applicationUrl, broker.applicationUri, service::consuming, service::start);
+            publishers = new Instances(count, database.applicationUrl, broker.applicationUri, this::sender, WarrenBuilder::start);
+        } else {
+            consumers = new Instances(
+                    count, database.applicationUrl, broker.applicationUri, () -> service.publishing(service.consuming()), service::start);
+            publishers = consumers;
+        }
+        createTables(features.has(SEPARATE_SCHEMA) ? "warren" : "public");
+        broker.channel.exchangeDeclare(Parcels.EXISTING_EXCHANGE, "fanout", true);
+        if (features.hasAny(SOURCE_QUEUE, LISTENER_QUEUE)) {
+            broker.channel.queueBind(Shop.EXISTING_QUEUE, Parcels.EXISTING_EXCHANGE, "");
+        }
+    }
+
+    static DatabaseSetup newDatabase() throws Exception {
+        return new DatabaseSetup(ENVIRONMENT);
+    }
+
+    static BrokerSetup newBroker() throws Exception {
+        return new BrokerSetup(ENVIRONMENT, TestBroker.get());
+    }
+
+    private WarrenBuilder sender() {
+        return service.publishing(service.named(SENDER)).set("messaging.schema", SENDER);
+    }
+
+    /** Before the first start, so that a pause can already apply to a catch-up. */
+    private void createTables(String schema) throws Exception {
+        Sql.update(database.direct, "create schema if not exists %1$s; set search_path = %1$s".formatted(schema));
+        Sql.update(database.direct, DatabaseSetup.tablesOfWarren());
+        Sql.update(database.direct, "set search_path = public, warren");
+    }
+
+    /** A listener's queue selects by the alias, and needs no binding. */
+    void bindAlias() throws IOException {
+        if (features.has(ALIAS) && !features.has(LISTENER_QUEUE)) {
+            broker.channel.queueBind(ParcelService.NAME + ".events", Parcels.EXISTING_EXCHANGE, "");
+        }
+    }
+
+    /** Names the published events that the broker has not confirmed, apart from the far occurrences of schedules. */
+    List<String> unsent() throws SQLException {
+        return database.select(
+                "select 'unsent: ' || routing_key from %s where exchange <> 'shop.own' and said_at < now() + '1 day'"
+                        .formatted(outbox()));
+    }
+
+    String outbox() {
+        return publishers == consumers ? "outbox" : SENDER + ".outbox";
+    }
+
+    void purgeQueues() throws IOException {
+        for (String queue : broker.queuesOfService()) {
+            broker.channel.queuePurge(queue);
+        }
+    }
+
+    /** Call it while the consumers are stopped. */
+    void backUp() throws SQLException {
+        Sql.update(database.direct, "drop schema if exists backup cascade; create schema backup");
+        for (String table : database.select(TABLES)) {
+            Sql.update(database.direct, "create table backup.\"%1$s\" as table %1$s".formatted(table));
+        }
+    }
+
+    void restore() throws SQLException {
+        List<String> tables = database.select(TABLES);
+        Sql.update(database.direct, "truncate " + String.join(", ", tables));
+        for (String table : tables) {
+            Sql.update(database.direct, "insert into %1$s overriding system value table backup.\"%1$s\"".formatted(table));
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        try (mailbox; consumers) {
+            publishers.close();
+        }
+    }
+}
