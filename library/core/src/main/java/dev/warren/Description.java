@@ -172,7 +172,9 @@ final class Description {
     /** Returns the name that each old version has after all upcasts. */
     Map<String, String> newestTypes() {
         return upcasts.keySet().stream()
-                .collect(Collectors.toMap(it -> definition(it).name(), it -> definition(upcast(it)).name()));
+                .collect(Collectors.toMap(
+                        it -> definition(it).name(),
+                        it -> definition(upcast(it)).name()));
     }
 
     Participant participant() {

@@ -112,7 +112,9 @@ public final class Statistics {
         return new Handler(
                 first.name(),
                 definitions.stream().map(HandlerDefinition::type).sorted().toList(),
-                first.sources().isEmpty() ? first.queue(service) : first.sources().getFirst(),
+                first.sources().isEmpty()
+                        ? first.queue(service)
+                        : first.sources().getFirst(),
                 first.execution().transactional(),
                 first.execution().concurrency(),
                 duration.count(),

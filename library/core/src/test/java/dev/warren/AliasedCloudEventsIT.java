@@ -19,7 +19,8 @@ class AliasedCloudEventsIT {
     void every_handler_gets_the_event_once_whether_or_not_its_queue_is_bound_too() throws Exception {
         try (var workshop = new Workshop();
                 var broker = new BrokerSetup(workshop.vhost)) {
-            var service = workshop.service().on(Repair.class, (it, transaction) -> Workshop.store(transaction, "default"));
+            var service =
+                    workshop.service().on(Repair.class, (it, transaction) -> Workshop.store(transaction, "default"));
             for (String name : new String[] {"bound", "unbound"}) {
                 service.handler(name, Repair.class, it -> it.transactional((event, tx) -> Workshop.store(tx, name)));
             }

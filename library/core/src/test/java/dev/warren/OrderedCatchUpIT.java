@@ -31,7 +31,8 @@ class OrderedCatchUpIT {
                             Moved.class,
                             handler -> handler.retries(Retries.times(1, Duration.ofSeconds(1)))
                                     .transactional((it, transaction) -> {
-                                        if (it.shelf() == 2 && transaction.message().attempt() == 1) {
+                                        if (it.shelf() == 2
+                                                && transaction.message().attempt() == 1) {
                                             throw new IllegalStateException("the first attempt fails");
                                         }
                                         Workshop.store(transaction, "map " + it.shelf());
@@ -43,7 +44,9 @@ class OrderedCatchUpIT {
             gate.countDown();
 
             warehouse.awaitDone(6);
-            assertThat(warehouse.done()).filteredOn(it -> it.startsWith("map")).containsExactly("map 2", "map 3", "map 4");
+            assertThat(warehouse.done())
+                    .filteredOn(it -> it.startsWith("map"))
+                    .containsExactly("map 2", "map 3", "map 4");
             assertThat(warehouse.done())
                     .filteredOn(it -> it.startsWith("stock"))
                     .containsExactly("stock 2", "stock 3", "stock 4");

@@ -118,7 +118,8 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
         var expected = new HashMap<>(Map.of("database", "up", "broker", "up", "consuming", "yes"));
         expected.put(
                 "deadLetters",
-                database.select("select count(*) from dead_letters where status = 'PARKED'").getFirst());
+                database.select("select count(*) from dead_letters where status = 'PARKED'")
+                        .getFirst());
         if (!lossy) {
             expected.put("progress", "up");
         }

@@ -59,7 +59,9 @@ final class DeadLetterActions {
 
     void run() throws Exception {
         if (features.acts(ORDERED)) {
-            assertThat(heldEvents().awaited(1_000).stream().map(HeldEvents.Awaited::event).map(UUID::toString))
+            assertThat(heldEvents().awaited(1_000).stream()
+                            .map(HeldEvents.Awaited::event)
+                            .map(UUID::toString))
                     .as("the events that an operator sees as awaited")
                     .containsAll(cases.stream().map(this::messageId).toList());
         }
@@ -76,16 +78,24 @@ final class DeadLetterActions {
     private void whileBroken() throws Exception {
         if (features.has(FORECAST)) {
             Forecast forecast = service().forecast(Filter.PARKED);
-            assertThat(forecast.matching()).isEqualTo((long) cases.size() * Receiver.of(features).size());
+            assertThat(forecast.matching())
+                    .isEqualTo((long) cases.size() * Receiver.of(features).size());
             assertThat(forecast.skipped()).isEqualTo(features.has(NON_TRANSACTIONAL) ? cases.size() : 0);
             assertThat(forecast.handled()).as("%s", forecast).isZero();
         }
         for (DeadLetter letter : letters.values().stream().flatMap(List::stream).toList()) {
             if (features.has(EDIT)) {
                 DeadLetter whole = service().find(letter.id());
-                byte[] body = new String(whole.body(), UTF_8).replace("\"new\"", "\"edited\"").getBytes(UTF_8);
+                byte[] body = new String(whole.body(), UTF_8)
+                        .replace("\"new\"", "\"edited\"")
+                        .getBytes(UTF_8);
                 var edit = new Edit(
-                        whole.version(), Optional.of(body), Optional.empty(), Optional.empty(), Optional.empty(), Map.of());
+                        whole.version(),
+                        Optional.of(body),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of());
                 service().edit(letter.id(), edit, Operator.NAME);
             }
             if (features.has(REDRIVE)) {
@@ -124,7 +134,8 @@ final class DeadLetterActions {
             }
             if (it.actions().has(ERASURE)) {
                 new ParcelWorkload(features, system, operator)
-                        .publish(system.publishers.first(), new Erased(it.first().person()));
+                        .publish(
+                                system.publishers.first(), new Erased(it.first().person()));
             }
             if (it.releasesSecond()) {
                 expectations.handled(List.of(it.second()));
@@ -135,11 +146,13 @@ final class DeadLetterActions {
         }
         for (DeadLetterCase it : with(ERASURE)) {
             String stored = "select id from dead_letters where position(convert_to(?, 'UTF8') in body) > 0";
-            operator.await(() -> system.database.select(stored, it.first().person().toString()));
+            operator.await(
+                    () -> system.database.select(stored, it.first().person().toString()));
             // Behind an ordered event, the instances start only after the erasure.
             if (!features.acts(ORDERED)) {
                 String kept = "select saga from warren_sagas where strpos(data::text, ?) > 0 and not erased";
-                assertThat(system.database.select(kept, it.second().id().toString())).isEmpty();
+                assertThat(system.database.select(kept, it.second().id().toString()))
+                        .isEmpty();
             }
         }
         expectations.check("after restoring, discarding and erasing");
@@ -148,7 +161,8 @@ final class DeadLetterActions {
     /** A case without a redrive of its own also ends with one, which shows that its dead letter is still whole. */
     private void redrive() throws Exception {
         var single = cases.stream()
-                .filter(it -> it.actions().has(REDRIVE) || (it.staysParked() && !it.actions().has(BULK_REDRIVE)))
+                .filter(it -> it.actions().has(REDRIVE)
+                        || (it.staysParked() && !it.actions().has(BULK_REDRIVE)))
                 .toList();
         if (single.stream().anyMatch(DeadLetterCase::staysParked)) {
             operator.whilePaused(() -> redriveEach(single));

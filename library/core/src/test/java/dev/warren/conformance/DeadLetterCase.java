@@ -35,7 +35,8 @@ record DeadLetterCase(Parcel first, Parcel second, FeatureSet actions) {
 
     private static DeadLetterCase with(Feature... actions) {
         UUID person = UUID.randomUUID();
-        return new DeadLetterCase(ParcelWorkload.parcel(person, 0), ParcelWorkload.parcel(person, 1), FeatureSet.of(actions));
+        return new DeadLetterCase(
+                ParcelWorkload.parcel(person, 0), ParcelWorkload.parcel(person, 1), FeatureSet.of(actions));
     }
 
     Stream<Parcel> parcels() {

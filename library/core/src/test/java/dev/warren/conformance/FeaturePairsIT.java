@@ -55,7 +55,8 @@ class FeaturePairsIT {
             }));
         }
         return results.entrySet().stream()
-                .map(it -> dynamicTest(it.getKey().toString(), () -> it.getValue().get(15, TimeUnit.MINUTES)));
+                .map(it ->
+                        dynamicTest(it.getKey().toString(), () -> it.getValue().get(15, TimeUnit.MINUTES)));
     }
 
     private static List<FeatureSet> runs() {
@@ -78,7 +79,8 @@ class FeaturePairsIT {
                         features,
                         switch (result.state()) {
                             case SUCCESS -> "WORKS";
-                            case FAILED -> "FAILED " + result.exceptionNow().toString().replaceAll("\\s+", " ");
+                            case FAILED ->
+                                "FAILED " + result.exceptionNow().toString().replaceAll("\\s+", " ");
                             case RUNNING, CANCELLED -> "FAILED did not end";
                         })));
         long passed = results.entrySet().stream()

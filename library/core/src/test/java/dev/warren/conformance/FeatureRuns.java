@@ -24,7 +24,8 @@ final class FeatureRuns {
 
     static List<Pair> needingARun() {
         return Pair.all().stream()
-                .filter(it -> !(Decisions.get(it) instanceof RefusedAtStartup || Decisions.get(it) instanceof CannotMeet))
+                .filter(it ->
+                        !(Decisions.get(it) instanceof RefusedAtStartup || Decisions.get(it) instanceof CannotMeet))
                 .toList();
     }
 

@@ -151,7 +151,8 @@ final class FeatureScenario {
     private boolean isOpen(String name) {
         return system.consumers.running.stream()
                 .flatMap(it -> ((Map<?, ?>) it.health().get("circuitBreakers")).entrySet().stream())
-                .anyMatch(it -> it.getKey().toString().startsWith(name) && !it.getValue().equals("closed"));
+                .anyMatch(it -> it.getKey().toString().startsWith(name)
+                        && !it.getValue().equals("closed"));
     }
 
     private void requireNoRepairOfDecider(UUID key) {
@@ -207,9 +208,17 @@ final class FeatureScenario {
         assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, id))).isTrue();
         if (features.has(RECURRING)) {
             var kind = ScheduledEvents.Kind.RECURRING;
-            operator.await("an occurrence waits", () -> !scheduled.list(kind, ScheduledEvents.Position.START, 1).isEmpty());
-            UUID occurrence = scheduled.list(kind, ScheduledEvents.Position.START, 1).getFirst().id();
-            assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, occurrence))).isFalse();
+            operator.await(
+                    "an occurrence waits",
+                    () -> !scheduled
+                            .list(kind, ScheduledEvents.Position.START, 1)
+                            .isEmpty());
+            UUID occurrence = scheduled
+                    .list(kind, ScheduledEvents.Position.START, 1)
+                    .getFirst()
+                    .id();
+            assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, occurrence)))
+                    .isFalse();
         } else {
             var next = List.of(ParcelWorkload.parcel(cancelled.person(), 1));
             workload.publish(next);
@@ -224,7 +233,8 @@ final class FeatureScenario {
             system.publishers.start();
         }
         expectations.check("at the end");
-        operator.await(() -> system.database.select("select 'left in the outbox: ' || routing_key from " + system.outbox()));
+        operator.await(
+                () -> system.database.select("select 'left in the outbox: ' || routing_key from " + system.outbox()));
         operator.await(() -> system.checker.leftOver(false));
         operator.await(() -> system.checker.wrongHealth(system.consumers.last(), false));
         // Unacknowledged messages show only when they have returned to their queue.

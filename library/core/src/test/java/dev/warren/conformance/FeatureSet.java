@@ -77,7 +77,8 @@ record FeatureSet(Set<Feature> features) {
         return Pair.among(features).stream()
                 .filter(pair -> switch (Decisions.get(pair)) {
                     case Works works -> acting.contains(pair.first()) && acting.contains(pair.second());
-                    case WorksWithout it -> acting.contains(it.suspended() == pair.first() ? pair.second() : pair.first());
+                    case WorksWithout it ->
+                        acting.contains(it.suspended() == pair.first() ? pair.second() : pair.first());
                     case RefusedAction refused -> true;
                     case RefusedAtStartup refused -> false;
                     case CannotMeet apart -> false;

@@ -43,9 +43,12 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
         system.restore();
         system.service.failures.fixed.clear();
         system.consumers.start();
-        expectations.operator().await(
-                "health reports the restore",
-                () -> String.valueOf(system.consumers.last().health().get("gap")).startsWith("RESTORED"));
+        expectations
+                .operator()
+                .await(
+                        "health reports the restore",
+                        () -> String.valueOf(system.consumers.last().health().get("gap"))
+                                .startsWith("RESTORED"));
     }
 
     /** Returns when the missing events are in the outbox. */
@@ -65,7 +68,10 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
     /** Whatever has happened to the parcels, a recovery must not deliver one again. */
     void recoverNothing(String stage) throws Exception {
         recovery().suspect(Instant.EPOCH);
-        recovery().gap().ifPresent(gap -> assertThat(gap.missing()).as("%s: %s", stage, gap).isZero());
+        recovery()
+                .gap()
+                .ifPresent(gap ->
+                        assertThat(gap.missing()).as("%s: %s", stage, gap).isZero());
         recover();
         expectations.check("after a needless recovery " + stage);
     }
@@ -85,9 +91,11 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
 
     void dismiss() throws Exception {
         Parcel lost = lose(features.has(DATABASE_RESTORE) ? DATABASE_RESTORE : Feature.RECOVERY);
-        expectations.operator().await(
-                "the gap is dismissed",
-                () -> recovery().dismiss(recovery().gap().orElseThrow().id(), Operator.NAME));
+        expectations
+                .operator()
+                .await(
+                        "the gap is dismissed",
+                        () -> recovery().dismiss(recovery().gap().orElseThrow().id(), Operator.NAME));
         Parcel next = ParcelWorkload.parcel(lost.person(), 1);
         workload.publish(List.of(next));
         if (features.acts(ORDERED)) {
@@ -115,7 +123,9 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
         system.consumers.awaitBroker();
         Gap gap = recovery().gap().orElseThrow();
         if (features.with(Feature.DISMISS_GAP).acts(Feature.DISMISS_GAP)) {
-            assertThat(gap.missing()).as("%s", gap).isGreaterThanOrEqualTo(Receiver.of(expectations.features()).size());
+            assertThat(gap.missing())
+                    .as("%s", gap)
+                    .isGreaterThanOrEqualTo(Receiver.of(expectations.features()).size());
         } else {
             assertThat(gap.unknown())
                     .anyMatch(it -> it.contains(system.service.sentType()) || it.contains("The journal is off"));

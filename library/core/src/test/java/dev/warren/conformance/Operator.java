@@ -23,8 +23,10 @@ record Operator(FeatureSet features, ParcelSystem system) {
 
     static final String NAME = "alice";
 
-    private static final String RETRIES = "select id, properties from outbox where exchange = 'shop.own' and said_at > now()";
-    private static final String PAUSE_ROW = "insert into warren_pauses (service, handler, actor, since) values (?, ?, ?, now())";
+    private static final String RETRIES =
+            "select id, properties from outbox where exchange = 'shop.own' and said_at > now()";
+    private static final String PAUSE_ROW =
+            "insert into warren_pauses (service, handler, actor, since) values (?, ?, ?, now())";
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("warren.wait", Await.LIMIT.toSeconds()));
 
     interface Step {
@@ -86,7 +88,9 @@ record Operator(FeatureSet features, ParcelSystem system) {
         // The manual says that a paused decider still catches up.
         if (!features.has(DECIDER) || !features.has(CATCH_UP)) {
             await("messages wait", () -> system.service.failures.calls.get() > calls || messagesWait());
-            assertThat(system.service.failures.calls).as("calls during the pause").hasValue(calls);
+            assertThat(system.service.failures.calls)
+                    .as("calls during the pause")
+                    .hasValue(calls);
         }
         Sql.update(system.database.direct, "delete from warren_pauses");
         refreshPauses();
@@ -94,7 +98,9 @@ record Operator(FeatureSet features, ParcelSystem system) {
 
     private boolean messagesWait() throws Exception {
         return !system.broker.backlog().isEmpty()
-                || !system.database.select("select id from outbox where exchange = 'shop.own'").isEmpty();
+                || !system.database
+                        .select("select id from outbox where exchange = 'shop.own'")
+                        .isEmpty();
     }
 
     private void refreshPauses() throws Exception {

@@ -47,7 +47,8 @@ final class ParcelDeciders {
             }
             failures.receive(receiver, parcel);
             var effects = new ArrayList<>(tally == null ? List.of() : tally.effects());
-            effects.add(new Counted(parcel.id(), parcel.person(), ParcelService.effect(receiver, parcel.note(), null, false)));
+            effects.add(new Counted(
+                    parcel.id(), parcel.person(), ParcelService.effect(receiver, parcel.note(), null, false)));
             var decision = Decision.<Tally, Void>become(new Tally(effects));
             return receiver == Receiver.DECIDER ? decision : decision.publish(effects.getLast(), effects.size(), now);
         }

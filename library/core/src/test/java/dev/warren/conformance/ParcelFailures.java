@@ -45,7 +45,9 @@ final class ParcelFailures {
         // A redrive tries the saga's pure start function on a duplicate, so the saga counts its effect instead.
         calls.addAndGet(receiver == Receiver.SAGA ? 0 : 1);
         if (flaky.contains(parcel.id())
-                && (failed.add(List.of(receiver, parcel.id())) || failsAgain || waitingForOperator.contains(receiver))) {
+                && (failed.add(List.of(receiver, parcel.id()))
+                        || failsAgain
+                        || waitingForOperator.contains(receiver))) {
             throw new IllegalStateException("the attempt fails");
         }
         if (rejected.contains(parcel.id())) {

@@ -72,7 +72,10 @@ record ParcelSaga(FeatureSet features, ParcelFailures failures) {
                                 .compensate(RETURN, it -> it)
                                 .compensationRetries(Retries.NONE));
         if (features.has(SAGA_RETRY)) {
-            saga = saga.step("retry", step -> parksUnless(step, it -> failures.fixed.contains(it.id().toString())));
+            saga = saga.step(
+                    "retry",
+                    step -> parksUnless(
+                            step, it -> failures.fixed.contains(it.id().toString())));
         }
         if (features.has(SAGA_SKIP)) {
             saga = saga.step("skip", step -> parksUnless(step, it -> false));

@@ -140,7 +140,8 @@ final class ParcelService {
                     it -> new Parcel(it.id(), it.person(), it.number(), it.note() + " upcast"));
         }
         if (features.has(SOURCE_QUEUE)) {
-            service.consumes(sentClass(), from -> from.queue(Shop.EXISTING_QUEUE).type(typeId()));
+            service.consumes(
+                    sentClass(), from -> from.queue(Shop.EXISTING_QUEUE).type(typeId()));
         }
         if (features.has(SOURCE_EXCHANGE)) {
             service.consumes(sentClass(), from -> from.exchange(Parcels.EXISTING_EXCHANGE, "#"));
@@ -197,8 +198,14 @@ final class ParcelService {
 
     /** The effect comes first, so that a failed call leaves one if it is not rolled back. */
     private void receive(Parcel parcel, MessageMetadata message, Connection transaction) throws SQLException {
-        String effect = effect(Receiver.HANDLER, parcel.note(), message.headers().get("tenant"), INTERCEPTED.get());
-        record(transaction, parcel.id(), effect, inOrder.contains(parcel.person()) ? parcel.person() : null, parcel.number());
+        String effect =
+                effect(Receiver.HANDLER, parcel.note(), message.headers().get("tenant"), INTERCEPTED.get());
+        record(
+                transaction,
+                parcel.id(),
+                effect,
+                inOrder.contains(parcel.person()) ? parcel.person() : null,
+                parcel.number());
         failures.callPartner();
         failures.receive(Receiver.HANDLER, parcel, features.has(BATCH) && message.attempt() == 1);
     }
@@ -209,7 +216,8 @@ final class ParcelService {
     }
 
     static String effect(Receiver receiver, String note, @Nullable String tenant, boolean isIntercepted) {
-        return receiver + ": " + note + (tenant == null ? "" : " for " + tenant) + (isIntercepted ? " intercepted" : "");
+        return receiver + ": " + note + (tenant == null ? "" : " for " + tenant)
+                + (isIntercepted ? " intercepted" : "");
     }
 
     /** Returns the effect that a parcel must have. */
@@ -229,8 +237,6 @@ final class ParcelService {
     }
 
     Warren start(WarrenBuilder service) throws InterruptedException {
-        return features.has(DECIDER)
-                ? ParcelDeciders.start(service, failures, retries())
-                : service.start();
+        return features.has(DECIDER) ? ParcelDeciders.start(service, failures, retries()) : service.start();
     }
 }

@@ -50,11 +50,17 @@ final class ParcelSystem implements AutoCloseable {
         service.mailbox = mailbox;
         if (features.has(CATCH_UP) || features.hasAny(Decisions.GAPS)) {
             createTables(SENDER);
-            consumers = new Instances(count, database.applicationUrl, broker.applicationUri, service::consuming, service::start);
-            publishers = new Instances(count, database.applicationUrl, broker.applicationUri, this::sender, WarrenBuilder::start);
+            consumers = new Instances(
+                    count, database.applicationUrl, broker.applicationUri, service::consuming, service::start);
+            publishers = new Instances(
+                    count, database.applicationUrl, broker.applicationUri, this::sender, WarrenBuilder::start);
         } else {
             consumers = new Instances(
-                    count, database.applicationUrl, broker.applicationUri, () -> service.publishing(service.consuming()), service::start);
+                    count,
+                    database.applicationUrl,
+                    broker.applicationUri,
+                    () -> service.publishing(service.consuming()),
+                    service::start);
             publishers = consumers;
         }
         createTables(features.has(SEPARATE_SCHEMA) ? "warren" : "public");
@@ -119,13 +125,15 @@ final class ParcelSystem implements AutoCloseable {
         List<String> tables = database.select(TABLES);
         Sql.update(database.direct, "truncate " + String.join(", ", tables));
         for (String table : tables) {
-            Sql.update(database.direct, "insert into %1$s overriding system value table backup.\"%1$s\"".formatted(table));
+            Sql.update(
+                    database.direct, "insert into %1$s overriding system value table backup.\"%1$s\"".formatted(table));
         }
     }
 
     @Override
     public void close() throws Exception {
-        try (mailbox; consumers) {
+        try (mailbox;
+                consumers) {
             publishers.close();
         }
     }

@@ -68,7 +68,9 @@ record ParcelWorkload(FeatureSet features, ParcelSystem system, Operator operato
         var first = new AtomicReference<Instant>();
         UnaryOperator<Instant> next = now -> {
             first.compareAndSet(null, now.plusSeconds(3).truncatedTo(MILLIS));
-            return now.isBefore(first.get()) ? first.get() : first.get().plus(30 * (1 + DAYS.between(first.get(), now) / 30), DAYS);
+            return now.isBefore(first.get())
+                    ? first.get()
+                    : first.get().plus(30 * (1 + DAYS.between(first.get(), now) / 30), DAYS);
         };
         system.publishers.start(service -> {
             parcels.forEach(it -> service.recurring(it.id().toString(), next, time -> system.service.event(it)));

@@ -237,7 +237,9 @@ public final class EventMessages<E> {
     public boolean isForeign(Delivery delivery) {
         return PlainMessages.isIdentified(delivery.properties())
                 || (!contract.aliases().isEmpty()
-                        && contract.aliases().containsKey(ReceivedEvents.read(delivery.properties(), delivery.body()).getType()));
+                        && contract.aliases()
+                                .containsKey(ReceivedEvents.read(delivery.properties(), delivery.body())
+                                        .getType()));
     }
 
     /** Source and id together identify a CloudEvent; a source holds no space. */

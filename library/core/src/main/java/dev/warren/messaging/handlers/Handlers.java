@@ -144,7 +144,8 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
-        journal = new CatchUpOrder(deliveries.journal(), orderedHandlers(), environment.machine().clock());
+        journal = new CatchUpOrder(
+                deliveries.journal(), orderedHandlers(), environment.machine().clock());
         var broker =
                 new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
@@ -197,7 +198,9 @@ public final class Handlers implements QueueConsumer {
         return application.handlers().stream()
                 .filter(HandlerDefinition::ordered)
                 .map(it -> new OrderedHandler(
-                        new Turns(service, it.givenName()), it.type(), !application.batched().contains(it.name())))
+                        new Turns(service, it.givenName()),
+                        it.type(),
+                        !application.batched().contains(it.name())))
                 .toList();
     }
 
