@@ -169,6 +169,14 @@ final class Description {
         return upcast == null ? event : upcast(upcast.to());
     }
 
+    /** Returns the name that each old version has after all upcasts. */
+    Map<String, String> newestTypes() {
+        return upcasts.keySet().stream()
+                .collect(Collectors.toMap(
+                        it -> definition(it).name(),
+                        it -> definition(upcast(it)).name()));
+    }
+
     Participant participant() {
         if (givenParticipant != null) {
             return givenParticipant;
@@ -323,6 +331,14 @@ final class Description {
                     "%s would never erase a subject. Publish %s, or consume it in a transactional handler or a decider"
                             .formatted(name, erasingEvent.getName()));
         }
+        newestTypes().forEach((old, newest) -> {
+            if (privacy().endsWith(newest) && !privacy().endsWith(old)) {
+                throw new IllegalArgumentException(
+                        ("%s is upcast to %s, but would not erase its subject, because only the versions of that name do."
+                                        + " Remove the upcast, and publish the erasing event from a handler of the old one")
+                                .formatted(old, newest));
+            }
+        });
         erasureRules().ifPresent(ErasureRules::check);
     }
 

@@ -233,6 +233,15 @@ public final class EventMessages<E> {
                 delivery.body());
     }
 
+    /** Returns whether a message that can be read has come from another publisher, as plain JSON or under an alias. */
+    public boolean isForeign(Delivery delivery) {
+        return PlainMessages.isIdentified(delivery.properties())
+                || (!contract.aliases().isEmpty()
+                        && contract.aliases()
+                                .containsKey(ReceivedEvents.read(delivery.properties(), delivery.body())
+                                        .getType()));
+    }
+
     /** Source and id together identify a CloudEvent; a source holds no space. */
     private CloudEvent unaliased(CloudEvent event) {
         String type = contract.aliases().get(event.getType());
@@ -323,6 +332,11 @@ public final class EventMessages<E> {
         } catch (RuntimeException e) {
             throw new UnreadableMessageException(Failures.inWords(e), e);
         }
+    }
+
+    /** Returns whether a type erases its subject, and does not come back to this service to do so. */
+    public boolean erasesOnlyWhenPublished(String type) {
+        return contract.privacy().endsWith(type) && !participant.consumes().contains(type);
     }
 
     /** Whose personal data ends with an event, if it is one with which it does. */

@@ -20,7 +20,10 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.ordering.CatchUpOrder;
+import dev.warren.messaging.ordering.CatchUpOrder.OrderedHandler;
 import dev.warren.messaging.ordering.HeldEventSweep;
+import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.Gauge;
@@ -59,6 +62,7 @@ public final class Handlers implements QueueConsumer {
      * @param relayIfCommitted see {@link Environment}
      * @param batched the names of the handlers whose messages go to the service's decider instead of their body
      * @param storedStateCheck see {@link #checkStoredState}
+     * @param upcasts the type that each old version has after all upcasts
      */
     public record Application(
             List<HandlerDefinition> handlers,
@@ -66,7 +70,24 @@ public final class Handlers implements QueueConsumer {
             boolean managesTransactions,
             Consumer<List<Message>> relayIfCommitted,
             Set<String> batched,
-            Sql.Work<List<String>> storedStateCheck) {}
+            Sql.Work<List<String>> storedStateCheck,
+            Map<String, String> upcasts) {
+
+        public Application(
+                List<HandlerDefinition> handlers,
+                List<ConsumeInterceptor> interceptors,
+                boolean managesTransactions,
+                Consumer<List<Message>> relayIfCommitted,
+                Set<String> batched,
+                Sql.Work<List<String>> storedStateCheck) {
+            this(handlers, interceptors, managesTransactions, relayIfCommitted, batched, storedStateCheck, Map.of());
+        }
+
+        /** An unnamed handler has a name for each version of its event. Its pause and limits go by the newest. */
+        String newestName(HandlerDefinition handler) {
+            return handler.givenName() == null ? upcasts.getOrDefault(handler.type(), handler.type()) : handler.name();
+        }
+    }
 
     /** How messages arrive. */
     public record Source(Link link, Bindings bindings, EventMessages<?> messages, UnknownTypes unknownTypes) {}
@@ -84,6 +105,7 @@ public final class Handlers implements QueueConsumer {
     private final Monitor monitor;
     private final Invoker invoker;
     private final ServicePauses pauses;
+    private final CatchUpOrder journal;
     private final Map<String, Guard> guards = new HashMap<>();
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
@@ -122,6 +144,8 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
+        journal = new CatchUpOrder(
+                deliveries.journal(), orderedHandlers(), environment.machine().clock());
         var broker =
                 new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
@@ -139,13 +163,17 @@ public final class Handlers implements QueueConsumer {
         application.handlers().stream()
                 .filter(it -> !it.limits().isEmpty())
                 .forEach(it -> guards.computeIfAbsent(
-                        it.name(),
+                        application.newestName(it),
                         name -> new Guard(
                                 "handler " + name, it.limits(), GuardedExecution.LONGEST_WAIT, Clock.systemUTC())));
         guards.values().forEach(it -> it.measure(meters));
         var guarded = new HashMap<String, GuardedExecution>();
-        guards.forEach((name, guard) ->
-                guarded.put(name, new GuardedExecution(guard, executions, monitor, configuration.prefetch())));
+        for (var handler : application.handlers()) {
+            Guard guard = guards.get(application.newestName(handler));
+            if (guard != null) {
+                guarded.put(handler.name(), new GuardedExecution(guard, executions, monitor, configuration.prefetch()));
+            }
+        }
         var shared = new Workers.Shared(executions, queues::isPaused, guarded, chained);
         createWorkers(
                 application.handlers(), ConnectionBudget.of(environment.database(), settings.connections()), shared);
@@ -166,9 +194,22 @@ public final class Handlers implements QueueConsumer {
         Waits.thread("handler-timer", this::inspect).start();
     }
 
+    private List<OrderedHandler> orderedHandlers() {
+        return application.handlers().stream()
+                .filter(HandlerDefinition::ordered)
+                .map(it -> new OrderedHandler(
+                        new Turns(service, it.givenName()),
+                        it.type(),
+                        !application.batched().contains(it.name())))
+                .toList();
+    }
+
     @Override
     public List<String> checkStoredState() throws SQLException {
         List<String> problems = Sql.transact(environment.database(), application.storedStateCheck());
+        if (problems.isEmpty() && service.catchesUp()) {
+            Sql.transact(environment.database(), journal::begin);
+        }
         if (problems.isEmpty() && !queues.names().isEmpty()) {
             followPauses();
         }
@@ -248,7 +289,7 @@ public final class Handlers implements QueueConsumer {
 
     @Override
     public CatchUp.Handler journal() {
-        return deliveries.journal();
+        return journal;
     }
 
     @Override
@@ -287,13 +328,13 @@ public final class Handlers implements QueueConsumer {
                 || (application.handlers().isEmpty() && queue.equals(service.queue()))
                 || application.handlers().stream()
                         .anyMatch(it -> it.hasOwnQueue()
-                                && isHeldBack(it.name())
+                                && isHeldBack(it)
                                 && it.queue(service).equals(queue));
     }
 
-    private boolean isHeldBack(String handler) {
-        Guard guard = guards.get(handler);
-        return queues.isPaused(handler) || (guard != null && guard.holdsBack());
+    private boolean isHeldBack(HandlerDefinition handler) {
+        Guard guard = guards.get(application.newestName(handler));
+        return queues.isPaused(handler.name()) || (guard != null && guard.holdsBack());
     }
 
     public ServicePauses pauses() {
