@@ -122,6 +122,7 @@ record Checker(Combination combination, DatabaseSetup database, BrokerSetup brok
                         .getFirst());
         if (!lossy) {
             expected.put("progress", "up");
+            expected.put("gap", "null");
         }
         Map<String, Object> health = warren.health();
         var wrong = new ArrayList<String>();

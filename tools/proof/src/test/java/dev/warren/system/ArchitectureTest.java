@@ -90,7 +90,7 @@ class ArchitectureTest {
             .orShould()
             .accessTargetWhere(target(owner(assignableTo(Connection.class))).and(target(name("setAutoCommit"))));
 
-    /** The other classes acknowledge no events for handlers, but requests, dead letters and a reader's place in the journal. */
+    /** The other classes acknowledge no events for handlers, but requests, dead letters, markers and a reader's place in the journal. */
     @ArchTest
     static final ArchRule one_package_acknowledges_events = noClasses()
             .that()
@@ -99,7 +99,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.warren.messaging.consume")
             .and()
             .haveNameNotMatching(
-                    ".*\\.(broker\\.Delivery|requests\\.Answering|deadletters\\.Drain|journal\\.Cursor)(\\$.*)?")
+                    ".*\\.(broker\\.Delivery|requests\\.Answering|deadletters\\.Drain|journal\\.Cursor|recovery\\.MarkerQueue)(\\$.*)?")
             .should()
             .accessTargetWhere(
                     target(owner(assignableTo(Channel.class))).and(target(nameMatching("basic(Ack|Nack|Reject)"))))

@@ -1,5 +1,8 @@
 package dev.warren.messaging.recovery;
 
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
@@ -24,11 +27,13 @@ final class GapDelivery implements Comparison.Sink {
 
     private final RecoveryContext context;
     private final UUID gap;
+    private final CompletableFuture<?> stopping;
     private final Outbox outbox = new Outbox();
     private long offset;
     private long delivered;
 
-    GapDelivery(RecoveryContext context, MarkerRow.OpenGap gap) {
+    GapDelivery(RecoveryContext context, MarkerRow.OpenGap gap, CompletableFuture<?> stopping) {
+        this.stopping = stopping;
         this.context = context;
         this.gap = gap.id();
         offset = gap.offset();
@@ -47,7 +52,9 @@ final class GapDelivery implements Comparison.Sink {
                         .messages()
                 >= MOST_UNSENT) {
             // The outbox has no notification for this.
-            Thread.sleep(250);
+            if (Waits.happens(stopping, Duration.ofMillis(250))) {
+                return false;
+            }
         }
         Optional<List<Message>> stored = Sql.transact(context.database(), it -> store(it, batch));
         if (stored.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import java.util.concurrent.CompletableFuture;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.database.Sql;
@@ -28,6 +29,7 @@ final class GapResolver {
 
     final UUID id;
     private final RecoveryContext context;
+    private final CompletableFuture<?> stopping;
     private final MarkerTable table;
     private final Duration interval;
     private final Absence absence = new Absence();
@@ -37,7 +39,8 @@ final class GapResolver {
     private volatile @Nullable Gap report;
     private volatile @Nullable String failure;
 
-    GapResolver(RecoveryContext context, UUID id) {
+    GapResolver(RecoveryContext context, UUID id, CompletableFuture<?> stopping) {
+        this.stopping = stopping;
         this.context = context;
         this.id = id;
         table = context.table();
@@ -118,7 +121,7 @@ final class GapResolver {
             if (comparisons > 0 && (cause == null || tally.unknown().isEmpty())) {
                 if (tally.hasUndone()) {
                     // A later gap would not know why these are absent, and would deliver them.
-                    var delivery = new GapDelivery(context, gap);
+                    var delivery = new GapDelivery(context, gap, stopping);
                     comparison(row)
                             .run(
                                     gap.offset(),
@@ -166,7 +169,7 @@ final class GapResolver {
     private void deliver(MarkerRow row, MarkerRow.OpenGap gap, String actor)
             throws IOException, SQLException, InterruptedException {
         Comparison comparison = comparison(row);
-        var delivery = new GapDelivery(context, gap);
+        var delivery = new GapDelivery(context, gap, stopping);
         if (comparison.isPartial() || !comparison.run(gap.offset(), delivery)) {
             return;
         }

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import java.util.concurrent.CompletableFuture;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Waits;
@@ -41,11 +42,11 @@ public final class GapWatch {
 
     private final RecoveryContext context;
     private final Readiness readiness;
+    private final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread = Waits.thread("recovery", this::run);
 
     private volatile @Nullable MarkerExchange exchange;
-    private volatile boolean isStopped;
     private volatile MarkerRow.@Nullable OpenGap gap;
     private volatile @Nullable GapResolver resolver;
     private volatile @Nullable String problem;
@@ -82,7 +83,7 @@ public final class GapWatch {
         var backoff = new Backoff(Duration.ofMillis(100), interval);
         long workedAt = System.nanoTime();
         boolean hasChanged = false;
-        while (!isStopped) {
+        while (!stopping.isDone()) {
             Duration pause;
             try {
                 if (work(Objects.requireNonNull(exchange), hasChanged)) {
@@ -123,7 +124,7 @@ public final class GapWatch {
             observe(markers.register());
             isRegistered = true;
         }
-        if (!readiness.await(context.settings().interval()) || isStopped) {
+        if (!readiness.await(context.settings().interval()) || stopping.isDone()) {
             return false;
         }
         if (System.nanoTime() - exchangeAt >= 0) {
@@ -151,7 +152,7 @@ public final class GapWatch {
         var before = gap;
         var open = row == null ? null : row.gap();
         if (open == null || before == null || resolver == null || !open.id().equals(before.id()) || !canResolve(open)) {
-            resolver = open == null || !canResolve(open) ? null : new GapResolver(context, open.id());
+            resolver = open == null || !canResolve(open) ? null : new GapResolver(context, open.id(), stopping);
         }
         gap = open;
         if (open == null) {
@@ -182,7 +183,7 @@ public final class GapWatch {
     private void failed(Exception e, boolean hasLasted) {
         String reason = e instanceof SQLException ? Failures.reason(e) : BrokerTrouble.inWords(e);
         boolean isRefused = BrokerTrouble.isMissingRight(e);
-        if (isStopped || !(isRefused || hasLasted)) {
+        if (stopping.isDone() || !(isRefused || hasLasted)) {
             log.debug("The check for missing events failed and will be retried: {}", reason);
             return;
         }
@@ -225,8 +226,7 @@ public final class GapWatch {
     /** Exchanges the markers a last time, and blocks for two seconds at most. */
     public void close() throws InterruptedException {
         MarkerExchange markers = exchange;
-        boolean wasStopped = isStopped;
-        isStopped = true;
+        boolean wasStopped = !stopping.complete(true);
         try {
             if (!wasStopped && markers != null && readiness.await(Duration.ZERO)) {
                 Thread last = Waits.thread("recovery-stop", () -> {

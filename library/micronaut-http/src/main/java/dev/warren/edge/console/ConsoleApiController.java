@@ -62,7 +62,7 @@ class ConsoleApiController {
                     HttpStatus.CONFLICT,
                     "RECOVERY_REFUSED",
                     "A recovery could repeat work that a restore has lost in the other services too, such as a charge."
-                            + " Dismiss the gap, or replay a chosen period with ./warren replay --missed");
+                            + " Dismiss the gap, or replay the missed events of a chosen period");
         }
         return answer(
                 new OperatorRequest(request, path, caller, parameters.toString().getBytes(UTF_8)));
