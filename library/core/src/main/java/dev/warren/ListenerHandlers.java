@@ -84,8 +84,8 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
         ListenerAttributes options = listener.options();
         boolean hasOwnQueues = !options.queues().declared().isEmpty();
         if (options.transactional()) {
-            handler.transactional((event, current) ->
-                    listener.transaction().run(current.connection(), hasOwnQueues, () -> listener.call(event, current::message)));
+            handler.transactional((event, current) -> listener.transaction()
+                    .run(current.connection(), hasOwnQueues, () -> listener.call(event, current::message)));
             listener.transaction().transactions().ifPresent(handler::transactions);
         } else {
             handler.nonTransactional(

@@ -15,7 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reports to {@link CalledMethods} a method that would behave differently in a listener's transaction. */
-record CalledTransaction(BeanContext beans, int isolation, boolean suspends) implements MethodInterceptor<Object, Object> {
+record CalledTransaction(BeanContext beans, int isolation, boolean suspends)
+        implements MethodInterceptor<Object, Object> {
 
     /** Returns empty if the method can lose nothing in a listener's transaction. */
     static Optional<CalledTransaction> of(BeanContext beans, AnnotationMetadata method) {

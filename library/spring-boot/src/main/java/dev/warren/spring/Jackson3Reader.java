@@ -56,7 +56,9 @@ final class Jackson3Reader {
     Object read(byte[] json, Type type) throws IOException {
         ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
         return MisnamedFields.read(
-                json, (body, misnamed) -> reader.withHandler(new UnknownFields(misnamed)).readValue(body));
+                json,
+                (body, misnamed) ->
+                        reader.withHandler(new UnknownFields(misnamed)).readValue(body));
     }
 
     private final class UnknownFields extends DeserializationProblemHandler {

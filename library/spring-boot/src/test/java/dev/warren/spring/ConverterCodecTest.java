@@ -64,7 +64,8 @@ class ConverterCodecTest {
                 new BasicProperties.Builder().contentType("application/json").build();
         var message = new ForeignMessage(
                 "visits", "", properties, body.replace('\'', '"').getBytes(UTF_8), isFromWarren);
-        return ((ForeignMessage.Reader) service.publishes(Visit.class).contract().read())
+        return ((ForeignMessage.Reader)
+                        service.publishes(Visit.class).contract().read())
                 .read("meter.visited.v1", message);
     }
 

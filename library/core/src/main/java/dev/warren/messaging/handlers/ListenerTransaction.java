@@ -41,7 +41,13 @@ public record ListenerTransaction(
     /** For a listener without a transaction annotation. */
     public static ListenerTransaction usual(Runnable flush) {
         return new ListenerTransaction(
-                Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY, false);
+                Optional.empty(),
+                Connection.TRANSACTION_NONE,
+                false,
+                failure -> false,
+                flush,
+                failure -> Signal.RETRY,
+                false);
     }
 
     public interface Call {

@@ -1,7 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.Message;
@@ -10,11 +8,13 @@ import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Delivers the missing events of an approved gap through the outbox. Each batch is committed together with its journal

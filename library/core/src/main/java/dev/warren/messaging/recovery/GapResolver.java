@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import java.util.concurrent.CompletableFuture;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.database.Sql;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package dev.warren.messaging.recovery;
 
-import java.util.concurrent.CompletableFuture;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Waits;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;

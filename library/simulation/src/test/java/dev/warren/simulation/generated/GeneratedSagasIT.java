@@ -2,10 +2,10 @@ package dev.warren.simulation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import dev.warren.simulation.SagaVerifier;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -62,7 +62,8 @@ class GeneratedSagasIT {
         try {
             var planner = new Planner(seed, GeneratedSagasIT::isAccepted);
             var families = FAMILY_SIZES.stream()
-                    .map(size -> new Family(Stream.generate(planner::next).limit(size).toList()))
+                    .map(size -> new Family(
+                            Stream.generate(planner::next).limit(size).toList()))
                     .toList();
             try (var systems = new Systems(families, seed)) {
                 new Round(families, systems, seed).run(report);
