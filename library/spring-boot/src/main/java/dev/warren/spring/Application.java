@@ -41,6 +41,9 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         var properties = Binder.get(environment);
         var listeners = listeners(transaction);
         builder.listeners(listeners);
+        if (ListenerMethod.findAll(beans).stream().anyMatch(ListenerMethod::hasQueues)) {
+            QueueListenerChecks.checkContainerFactories(beans);
+        }
         builder.watchQueues(new QueueBeans(beans).needingConsumers());
         var consumed = new HashSet<>(new SagaBeans(beans, awaitStart).addTo(builder));
         listeners.forEach(listener -> consumed.addAll(listener.signature().events()));

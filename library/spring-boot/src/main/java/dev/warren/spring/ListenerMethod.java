@@ -68,6 +68,7 @@ record ListenerMethod(
         return checked(() -> {
             var advice = new ListenerAdvice(this);
             advice.checkAnnotations();
+            QueueListenerChecks.checkPersistenceContext(this);
             return new Listener(name(), signature(), attributes(), transaction.apply(this), invoker(advice));
         });
     }
@@ -97,6 +98,10 @@ record ListenerMethod(
                         options.circuitBreaker(),
                         DurationStyle::detectAndParse),
                 new QueueBeans(beans).resolve(List.of(options.queues())));
+    }
+
+    boolean hasQueues() {
+        return options.queues().length > 0;
     }
 
     List<String> queues() {

@@ -86,13 +86,15 @@ final class Run {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 if (bean instanceof SimpleRabbitListenerContainerFactory factory) {
-                    factory.setAdviceChain((MethodInterceptor) call -> {
-                        try {
-                            return call.proceed();
-                        } finally {
-                            consumedBySpring.incrementAndGet();
-                        }
-                    });
+                    if (!isMoved) {
+                        factory.setAdviceChain((MethodInterceptor) call -> {
+                            try {
+                                return call.proceed();
+                            } finally {
+                                consumedBySpring.incrementAndGet();
+                            }
+                        });
+                    }
                     if (converter == Converter.IN_THE_FACTORY) {
                         factory.setMessageConverter(converter.create(context));
                     }
