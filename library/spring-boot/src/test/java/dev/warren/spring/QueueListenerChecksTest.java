@@ -75,13 +75,18 @@ class QueueListenerChecksTest {
     @Test
     void post_processors_are_refused_only_if_a_listener_has_queues() {
         factory.setAfterReceivePostProcessors(message -> message);
-        var application = withoutDatabase().withBean("tenants", SimpleRabbitListenerContainerFactory.class, () -> factory);
+        var application =
+                withoutDatabase().withBean("tenants", SimpleRabbitListenerContainerFactory.class, () -> factory);
 
-        application.withBean(Plain.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("factory tenants")
-                .hasStackTraceContaining("ConsumeInterceptor"));
-        application.withBean(WithoutQueues.class).run(context -> assertThat(context).hasNotFailed());
+        application
+                .withBean(Plain.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("factory tenants")
+                        .hasStackTraceContaining("ConsumeInterceptor"));
+        application
+                .withBean(WithoutQueues.class)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
