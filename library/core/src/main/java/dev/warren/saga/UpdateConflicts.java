@@ -75,8 +75,7 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
 
     private @Nullable String inStep(Step<T> step) {
         StepState state = saga.get(step);
-        boolean isSleepOrNotification = !step.waits() && step.compensation() == null;
-        if (isSleepOrNotification || state.isGivenUp()) {
+        if (step.isControl() || state.isGivenUp()) {
             return null;
         }
         var condition = step.condition();
@@ -84,7 +83,8 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
             return "it would change the condition of step %s, which %s"
                     .formatted(step.name(), state.hasBegun() ? "has begun" : "was skipped");
         }
-        return state.hasBegun() && new Requests<>(saga.execution).changes(step.action(), before, after)
+        boolean isNotification = !step.waits() && step.compensation() == null;
+        return state.hasBegun() && !isNotification && new Requests<>(saga.execution).changes(step.action(), before, after)
                 ? "it would change what step %s has requested".formatted(step.name())
                 : null;
     }
