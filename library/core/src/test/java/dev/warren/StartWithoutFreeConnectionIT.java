@@ -38,7 +38,8 @@ class StartWithoutFreeConnectionIT {
                     return method.invoke(workshop.database, arguments);
                 });
 
-        workshop.start(workshop.service().database(pool));
+        // Only a service with a handler records its ordered types in the last steps of the start.
+        workshop.start(workshop.service().database(pool).on(Workshop.Job.class, (job, transaction) -> {}));
 
         assertThat(refusals).hasNegativeValue();
     }
