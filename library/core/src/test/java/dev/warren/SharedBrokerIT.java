@@ -247,7 +247,10 @@ class SharedBrokerIT {
 
     @Test
     void the_manual_lists_everything_that_warren_declares() throws Exception {
-        var service = withEveryQueue().catchesUp();
+        broker.channel().queueDeclare("legacy", true, false, false, Map.of());
+        var service = withEveryQueue()
+                .handler("legacy", Shipped.class, it -> it.queues("legacy").transactional((shipped, transaction) -> {}))
+                .catchesUp();
         broker.importDefinitions(service.definitions(workshop.vhost.name()));
         var warren = workshop.start(service);
         await().until(() -> warren.requests().isOpen()
@@ -259,6 +262,7 @@ class SharedBrokerIT {
         var declared = new ArrayList<>(broker.names("exchanges"));
         declared.removeIf(it -> it.isEmpty() || it.startsWith("amq."));
         declared.addAll(broker.names("queues"));
+        declared.remove("legacy");
         declared.addAll(broker.names("policies"));
         declared.addAll(workshop.texts("""
                 select tablename from pg_tables where schemaname = current_schema() and tablename <> 'done'"""));
@@ -271,7 +275,7 @@ class SharedBrokerIT {
                         .replace(".", "\\.")
                         .replace("SERVICE", "workshop")
                         .replace("PREFIX", "\\w+")
-                        .replaceAll("HANDLER|EXCHANGE|UUID", ".+"))
+                        .replaceAll("HANDLER|EXCHANGE|QUEUE|UUID", ".+"))
                 .toList();
 
         assertThat(declared).allMatch(name -> listed.stream().anyMatch(name::matches), "listed");

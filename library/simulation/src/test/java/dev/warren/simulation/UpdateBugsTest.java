@@ -125,7 +125,7 @@ class UpdateBugsTest {
     }
 
     @Test
-    void an_update_that_is_kept_for_a_step_and_then_parks_it() {
+    void an_update_for_a_later_step_that_adds_to_a_list_which_has_begun() {
         var saga = sale().<String>forEach(
                         "item",
                         Sale::items,
@@ -139,7 +139,7 @@ class UpdateBugsTest {
                                 .noCompensation())
                 .updatesOn(Added.class, (it, added) -> it.adding(added.item(), 9), "tell");
 
-        assertFault(SagaVerifier.of(saga, SALE), "needs an operator: The saga cannot apply Added");
+        assertFault(SagaVerifier.of(saga, SALE), "needs an operator: Saga sale cannot apply Added");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.warren.messaging.handlers;
 
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
@@ -25,10 +26,8 @@ public final class CalledMethods implements AutoCloseable {
     private static final String CHANGED_TABLES = """
             select c.relname from pg_locks l join pg_class c on c.oid = l.relation
             where l.pid = pg_backend_pid() and l.mode <> 'AccessShareLock' and l.mode <> 'SIReadLock'
-                and c.relkind in ('r', 'p') and not starts_with(c.relname, 'warren_')
-                and c.relname not in ('inbox', 'outbox', 'publishing', 'suspects', 'dead_letters', 'dead_letter_audit',
-                    'redrives', 'erased_subjects', 'caught_up', 'ordered_subjects', 'ordered_types', 'held_events')
-            order by 1""";
+                and c.relkind in ('r', 'p') and c.relname <> all('{%s}')
+            order by 1""".formatted(String.join(",", Schema.TABLES));
 
     private final Connection transaction;
     private final ListenerTransaction listener;

@@ -35,7 +35,7 @@ final class Limitations {
                 && !Sql.select(context.database(), isRecent, it -> true, row.completeUntil())
                         .isEmpty()) {
             tally.unknown(
-                    "Past events of the catch-up may have been in the queues, and are not compared. To repeat the catch-up, empty the table caught_up and restart the service");
+                    "Past events of the catch-up may have been in the queues, and are not compared. To repeat the catch-up, delete the row in caught_up and restart the service");
         }
         Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
         for (var other : stored.otherThan(context.subscribers(), drained)) {
