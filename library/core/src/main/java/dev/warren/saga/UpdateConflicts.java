@@ -84,7 +84,9 @@ record UpdateConflicts<T>(Instance<T> saga, T before, T after) {
                     .formatted(step.name(), state.hasBegun() ? "has begun" : "was skipped");
         }
         boolean isNotification = !step.waits() && step.compensation() == null;
-        return state.hasBegun() && !isNotification && new Requests<>(saga.execution).changes(step.action(), before, after)
+        return state.hasBegun()
+                        && !isNotification
+                        && new Requests<>(saga.execution).changes(step.action(), before, after)
                 ? "it would change what step %s has requested".formatted(step.name())
                 : null;
     }

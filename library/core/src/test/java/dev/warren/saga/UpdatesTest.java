@@ -65,7 +65,10 @@ class UpdatesTest {
         assertThat(skipped.receive(new Extended("R", 4))).isEmpty();
         assertThat(skipped.receive(LONGER)).contains("the condition of step deposit, which was skipped");
         var unsent = started(extensible()
-                .step("mail", s -> s.publish(Finished.class, it -> new Finished("R", 0)).when(it -> it.days() > 4))
+                .step(
+                        "mail",
+                        s -> s.publish(Finished.class, it -> new Finished("R", 0))
+                                .when(it -> it.days() > 4))
                 .sleep("use", ofDays(1)));
         assertThat(unsent.receive(LONGER)).contains("the condition of step mail, which was skipped");
         assertThat(ended.receive(LONGER)).contains("the loop weeks has ended");

@@ -37,7 +37,7 @@ final class QueueListenerChecks {
                         instanceof JpaTransactionManager;
     }
 
-    /** Checks every factory, because a moved listener no longer says which one it used. */
+    /** Checks every factory, because a moved listener does not name the one that it used. */
     static void checkContainerFactories(ListableBeanFactory beans) {
         for (String name : beans.getBeanNamesForType(AbstractRabbitListenerContainerFactory.class)) {
             if (!processesMessages(beans.getBean(name, AbstractRabbitListenerContainerFactory.class))) {
@@ -62,7 +62,7 @@ final class QueueListenerChecks {
                 || (advice != null && !Arrays.stream(advice).allMatch(QueueListenerChecks::isRetry));
     }
 
-    /** Warren retries by itself. Spring Boot 3 takes these classes from Spring Retry, and 4 from Spring AMQP. */
+    /** Warren has its own retries. Spring Boot 3 takes these classes from Spring Retry, and 4 from Spring AMQP. */
     private static boolean isRetry(Object advice) {
         return advice.getClass().getName().matches("org\\.springframework\\..*RetryOperationsInterceptor");
     }

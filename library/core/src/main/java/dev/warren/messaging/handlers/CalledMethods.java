@@ -1,8 +1,8 @@
 package dev.warren.messaging.handlers;
 
-import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
