@@ -53,6 +53,7 @@ final class DeadlineBarrier {
     private final Participant service;
     private final Resources resources;
     private final Deliveries deliveries;
+    private final QueueProbe probe;
     private final Map<String, QueueProgress> queues = new HashMap<>();
     private final Map<String, Set<QueueProgress>> queuesByHandler = new HashMap<>();
     private final Map<String, BarrierRound> rounds = new ConcurrentHashMap<>();
@@ -65,7 +66,7 @@ final class DeadlineBarrier {
         this.service = service;
         this.resources = resources;
         this.deliveries = deliveries;
-        var probe = new QueueProbe(resources.configuration().prefetch());
+        probe = new QueueProbe(resources.configuration().prefetch());
         var reports = new ConsumerReports(resources.database(), UUID.randomUUID());
         for (String type : service.consumes()) {
             for (Route route : deliveries.routes(type)) {
@@ -142,6 +143,9 @@ final class DeadlineBarrier {
                 queues.values().stream().filter(QueueProgress::isStuck).forEach(wanted::add);
             }
             advance(wanted, handledUntil);
+            if (rounds.isEmpty()) {
+                probe.rest();
+            }
         }
     }
 

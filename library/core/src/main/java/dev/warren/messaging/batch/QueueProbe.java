@@ -40,6 +40,14 @@ final class QueueProbe {
         return depth;
     }
 
+    /** Closes the probe's channel until it is needed again. */
+    void rest() {
+        if (channel != null) {
+            Link.abort(channel);
+            channel = null;
+        }
+    }
+
     private Depth ask(String queue, Position consumer) throws IOException {
         Long refused = refusedAt.get(queue);
         if (refused == null || System.nanoTime() - refused > AFTER_REFUSAL.toNanos()) {

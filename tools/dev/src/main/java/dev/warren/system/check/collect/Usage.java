@@ -1,11 +1,14 @@
 package dev.warren.system.check.collect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RunningProcess;
 import dev.warren.messaging.Participant;
 import dev.warren.system.check.Evidence.Resource;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,21 +22,24 @@ public record Usage(Map<String, Long> held) {
     /** Pools of threads fill as they are used, and keep what they have. */
     private static final long SPARE_THREADS = 40;
 
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+
     private static final String THREADS = "threads of ";
 
     /**
-     * Blocks for a handful of round trips. A baseline is taken when everything was used once and has come to rest: channels and
+     * Blocks for about two seconds. A baseline is taken when everything was used once and has come to rest: channels and
      * threads are opened when they are first needed.
      */
     public static Usage of(LiveSystem system) {
         var held = new TreeMap<String, Long>();
         String vhost = RabbitAdmin.encoded(system.vhost());
+        JsonNode channels = lastingChannels(system, vhost);
         for (Participant participant : system.participants()) {
             String service = participant.name();
             held.put(
                     "connections of " + service,
                     usedBy(service, system.admin().get("vhosts/" + vhost + "/connections")));
-            held.put("channels of " + service, usedBy(service, system.admin().get("vhosts/" + vhost + "/channels")));
+            held.put("channels of " + service, usedBy(service, channels));
             // Between two statements every transaction is idle for a moment.
             held.put("idle transactions of " + service, system.count(service, """
                     select count(*) from pg_stat_activity
@@ -56,6 +62,26 @@ public record Usage(Map<String, Long> held) {
             }
         });
         return resources;
+    }
+
+    /** A service opens a channel for a moment to exchange its marker, so only those of two looks count. */
+    private static JsonNode lastingChannels(LiveSystem system, String vhost) {
+        String path = "vhosts/" + vhost + "/channels";
+        var earlier = new HashSet<String>();
+        system.admin().get(path).forEach(it -> earlier.add(it.path("name").asText()));
+        try {
+            Thread.sleep(BETWEEN_LOOKS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The thread was interrupted while it counted the broker's channels", e);
+        }
+        var lasting = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode channel : system.admin().get(path)) {
+            if (earlier.contains(channel.path("name").asText())) {
+                lasting.add(channel);
+            }
+        }
+        return lasting;
     }
 
     private static long usedBy(String user, JsonNode all) {
