@@ -34,7 +34,12 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
     private <E> void add(Listener listener, Class<E> event, long unnamed) {
         service.listeners.put(event, listener.name());
         listener.signature().genericEvent().ifPresent(this::readAs);
-        Consumer<HandlerBuilder<E>> configure = handler -> configure(listener, handler);
+        Consumer<HandlerBuilder<E>> configure = handler -> {
+            configure(listener, handler);
+            if (nameOf(listener).isEmpty()) {
+                handler.limits = handler.limits.sharedBy(listener);
+            }
+        };
         service.routing.temporaryQueues.putAll(listener.options().queues().temporary());
         if (!nameOf(listener).isEmpty()) {
             builder.handler(nameOf(listener), event, configure);

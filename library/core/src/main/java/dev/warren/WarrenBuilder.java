@@ -194,7 +194,11 @@ public final class WarrenBuilder {
     @SuppressWarnings("unchecked") // a permitted subclass of E is an E
     private <E> WarrenBuilder add(@Nullable String name, Class<E> type, Consumer<HandlerBuilder<E>> options) {
         for (Class<?> event : EventTypes.of(type, service::isEvent)) {
-            add(new HandlerBuilder<>(name, (Class<E>) event), options);
+            var handler = new HandlerBuilder<>(name, (Class<E>) event);
+            add(handler, options);
+            if (name == null && event != type) {
+                handler.limits = handler.limits.sharedBy(type);
+            }
         }
         return this;
     }

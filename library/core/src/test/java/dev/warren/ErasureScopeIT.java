@@ -3,12 +3,19 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.saga.SagaDefinition;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +38,9 @@ class ErasureScopeIT {
 
     @Event("ward.noted.v1")
     record Noted(int number) {}
+
+    @Event(value = "ward.referred.v1", aliases = "org.clinic.Referred")
+    record Referred(int patientId) {}
 
     record Stay(int number, int patient) {}
 
@@ -74,6 +84,46 @@ class ErasureScopeIT {
             assertThat(ward.awaitDeadLetters(2)).allMatch(it -> "ward.bed-broke.v1".equals(it.type()));
             assertThat(ward.texts("select saga || ' ' || key from warren_sagas where not erased"))
                     .containsExactlyInAnyOrder("cleaning 5", "cleaning 6", "billing 5");
+        }
+    }
+
+    @Test
+    void the_subject_of_a_foreign_cloud_event_can_be_the_number_of_the_person() throws Exception {
+        try (var ward = new Workshop();
+                var clinic = connect(ward)) {
+            ward.start(ward.service()
+                    .publishes(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class, Referred.class)
+                    .on(Referred.class, (it, transaction) -> {
+                        throw new NonRetryableException("no bed");
+                    }));
+            refer(clinic.createChannel(), 5, 6);
+            ward.awaitDeadLetters(2);
+
+            ward.publish(new PatientErased(5));
+            refer(clinic.createChannel(), 5, 7);
+
+            await().untilAsserted(() -> assertThat(
+                            ward.texts("select convert_from(body, 'UTF8')::json ->> 'subject' from dead_letters"))
+                    .containsExactlyInAnyOrder("6", "7"));
+        }
+    }
+
+    private static Connection connect(Workshop ward) throws Exception {
+        var factory = new ConnectionFactory();
+        factory.setUri(ward.vhost.amqpUri());
+        return factory.newConnection();
+    }
+
+    private static void refer(Channel channel, int... patients) throws IOException {
+        var structured = new BasicProperties.Builder()
+                .contentType("application/cloudevents+json")
+                .build();
+        for (int patient : patients) {
+            String event = """
+                    {"specversion": "1.0", "id": "%s", "source": "/clinic", "type": "org.clinic.Referred",
+                     "subject": "%s", "data": {"patientId": %2$s}}""".formatted(UUID.randomUUID(), patient);
+            channel.basicPublish("", "workshop.events", structured, event.getBytes(StandardCharsets.UTF_8));
         }
     }
 

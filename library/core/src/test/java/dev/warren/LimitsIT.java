@@ -40,6 +40,14 @@ class LimitsIT {
 
     record Sale(String name) {}
 
+    sealed interface Text {}
+
+    @Event("workshop.greeting.v1")
+    record Greeting(int number) implements Text {}
+
+    @Event("workshop.reminder.v1")
+    record Reminder(int number) implements Text {}
+
     private static final Duration OUTAGE = Boolean.getBoolean("warren.long") ? ofMinutes(5) : ofSeconds(8);
     private static final Effect<Sale> CHARGE = Effect.named("charge");
     private static final Effect<Sale> REFUND = Effect.named("refund");
@@ -148,6 +156,41 @@ class LimitsIT {
 
         await().until(() -> accepted.contains("good"));
         assertThat(called.indexOf("good")).isLessThan(25);
+    }
+
+    @Test
+    void a_new_bad_message_before_each_probe_does_not_keep_good_ones_waiting() throws Exception {
+        Warren warren = shop.start(shop.service()
+                .handler(
+                        "fax",
+                        Job.class,
+                        h -> h.circuitBreaker().nonTransactional((job, message) -> {
+                            if (called.size() >= 10 && job.name().startsWith("bad")) {
+                                shop.publish(new Job("bad " + called.size()));
+                            }
+                            call(job.name());
+                        })));
+        shop.publish(IntStream.range(0, 30)
+                .mapToObj(i -> new Job((i < 10 ? "bad " : "good ") + i))
+                .toArray());
+        await().until(() -> isOpen(warren, "handler fax"));
+
+        shop.publish(new Job("bad again"));
+
+        await().until(() -> accepted.size() == 20);
+    }
+
+    @Test
+    void the_events_of_a_sealed_type_share_the_rate_limit_of_their_unnamed_handler() throws Exception {
+        shop.start(shop.service()
+                .publishes(Greeting.class, Reminder.class)
+                .handler(
+                        Text.class,
+                        h -> h.rateLimit(3, ofMinutes(1)).nonTransactional((text, message) -> call(text.toString()))));
+
+        shop.publish(new Greeting(1), new Reminder(1), new Greeting(2), new Reminder(2));
+
+        await().during(ofSeconds(2)).until(called::size, calls -> calls == 3);
     }
 
     @Test

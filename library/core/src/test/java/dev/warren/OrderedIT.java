@@ -101,6 +101,20 @@ class OrderedIT {
     }
 
     @Test
+    void a_restored_dead_letter_holds_back_its_successor_again() throws Exception {
+        var letter = park(new Booked("ida", 1));
+        statements.deadLetters().discard(letter.id(), "a mistake", "somebody");
+        statements.deadLetters().restore(letter.id(), "somebody");
+
+        publish(new Booked("ida", 2));
+        patiently().until(() -> count(lines, "held_events") == 1);
+        failing.clear();
+        statements.deadLetters().redrive(letter.id(), false, "somebody");
+
+        awaitLines("ida", 1, 2);
+    }
+
+    @Test
     void nobody_waits_for_what_was_published_before_the_consumer_came() throws Exception {
         publish(new Booked("old", 2));
 

@@ -339,8 +339,8 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Parks a discarded message again, so that it can be edited or redriven. Ordered events that were released by the
-     * discard do not wait for it again. The audit log records this as {@link Action#EDITED}, with a note.
+     * Parks a discarded message again, so that it can be edited or redriven. If it is an ordered event whose
+     * successor has not been handled yet, the successor waits for it again. The audit log records this as {@link Action#EDITED}, with a note.
      *
      * @param actor who performs the action, for the audit log
      * @throws RefusedException if the dead letter does not exist or is not discarded

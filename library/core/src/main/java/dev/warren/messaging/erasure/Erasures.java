@@ -5,9 +5,13 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.events.Subjects;
+import io.cloudevents.CloudEvent;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = INTERNAL)
 public record Erasures(Privacy privacy) {
 
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** Kept for good: a message that comes back months later must find it. */
     private static final String REMEMBER = """
@@ -45,8 +49,10 @@ public record Erasures(Privacy privacy) {
                 case when get_byte(uuid_send(subject), 6) >> 4 = 3 then body else '' end as body
             from /*warren.*/dead_letters, unnest(?::uuid[]) as erased (subject)
             where coalesce(type, '') <> all(?::text[])
-            and (position(convert_to(subject::text, 'UTF8') in body) > 0
-                 or position(convert_to(subject::text, 'UTF8') in properties) > 0)""";
+            and exists (
+                select from (values (subject::text), (upper(subject::text collate "C"))) as written (id)
+                where position(convert_to(written.id, 'UTF8') in body) > 0
+                   or position(convert_to(written.id, 'UTF8') in properties) > 0)""";
 
     /** An operator's notes about a dead letter may be personal as well. */
     private static final String FORGET = """
@@ -138,8 +144,32 @@ public record Erasures(Privacy privacy) {
         return true;
     }
 
-    /** A message as it is to be kept: as it came, or as JSON if its encoding hides an id from an erasure, as CBOR's strings in chunks do. */
+    /** Returns a message in a form in which an erasure finds its ids. */
     public static Delivery searchable(Delivery delivery) {
+        return withPlainIds(withSubjectId(delivery));
+    }
+
+    /** Another publisher's CloudEvent lacks the UUID that Warren sends beside a subject that is a number or a text. */
+    private static Delivery withSubjectId(Delivery delivery) {
+        CloudEvent event;
+        try {
+            event = EventMessages.event(delivery.properties(), delivery.body());
+        } catch (RuntimeException noCloudEvent) {
+            return delivery;
+        }
+        String subject = event.getSubject();
+        if (subject == null || ID.matcher(subject).matches() || event.getExtension("subjectid") != null) {
+            return delivery;
+        }
+        var properties = Headers.with(
+                delivery.properties(),
+                "cloudEvents:subjectid",
+                Subjects.id(subject).toString());
+        return new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body());
+    }
+
+    /** Converts a body to JSON if its encoding hides an id, as CBOR's strings in chunks do. */
+    private static Delivery withPlainIds(Delivery delivery) {
         return Encodings.asJson(delivery.properties(), delivery.body())
                 .filter(json -> !ids(delivery.body()).containsAll(ids(json)))
                 .map(json -> new Delivery(

@@ -20,6 +20,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
+import dev.warren.messaging.limit.RateLimit;
 import dev.warren.messaging.ordering.CatchUpOrder;
 import dev.warren.messaging.ordering.CatchUpOrder.OrderedHandler;
 import dev.warren.messaging.ordering.HeldEventSweep;
@@ -33,6 +34,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -160,12 +162,17 @@ public final class Handlers implements QueueConsumer {
                                         && manager.acceptsConnection()))
                         && application.interceptors().isEmpty());
         pauses = new ServicePauses(service.name(), environment.database(), queues::pauseEverywhere);
+        var rates = new IdentityHashMap<Object, RateLimit>();
         application.handlers().stream()
                 .filter(it -> !it.limits().isEmpty())
                 .forEach(it -> guards.computeIfAbsent(
                         application.newestName(it),
                         name -> new Guard(
-                                "handler " + name, it.limits(), GuardedExecution.LONGEST_WAIT, Clock.systemUTC())));
+                                "handler " + name,
+                                it.limits(),
+                                GuardedExecution.LONGEST_WAIT,
+                                Clock.systemUTC(),
+                                rates)));
         guards.values().forEach(it -> it.measure(meters));
         var guarded = new HashMap<String, GuardedExecution>();
         for (var handler : application.handlers()) {

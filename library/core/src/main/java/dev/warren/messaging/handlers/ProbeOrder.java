@@ -4,27 +4,38 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Ranks the waiting tasks as probes of an open circuit breaker, the most promising last. Bad messages tend to be
- * published together, so the best probe is the one that was published farthest from any that has failed. Thread-safe.
+ * published together, so the best probe is the one that was published farthest from any that has failed. Every third
+ * probe is chosen at random instead, because bad messages that keep arriving would always be the farthest. Thread-safe.
  */
 final class ProbeOrder implements Comparator<Task> {
 
     private static final int MOST_REMEMBERED = 10_000;
 
+    private static final int RANDOM_EVERY = 3;
+
     /** When the failed messages were published, in epoch seconds and their fraction. */
     private final NavigableSet<Double> failed = new TreeSet<>();
 
     private final Comparator<Task> order;
+    private int probes;
 
     ProbeOrder(Predicate<Task> hasFailed) {
         order = Comparator.comparing((Task task) -> !hasFailed.test(task))
-                .thenComparingDouble(this::distance)
+                .thenComparingDouble(this::promise)
                 .thenComparingLong(Task::number);
+    }
+
+    /** Begins to rank the tasks for the next probe, and returns whether that is chosen at random. */
+    synchronized boolean nextProbe() {
+        probes = (probes + 1) % RANDOM_EVERY;
+        return probes == 0;
     }
 
     synchronized void failed(Task task) {
@@ -39,7 +50,12 @@ final class ProbeOrder implements Comparator<Task> {
         return order.compare(one, other);
     }
 
-    private synchronized double distance(Task task) {
+    private synchronized double promise(Task task) {
+        // Seeded by the task, so that it has one rank in all comparisons.
+        return probes == 0 ? new SplittableRandom(task.inboxId().hashCode()).nextDouble() : distance(task);
+    }
+
+    private double distance(Task task) {
         double time = published(task);
         return Stream.concat(Stream.ofNullable(failed.floor(time)), Stream.ofNullable(failed.ceiling(time)))
                 .mapToDouble(it -> Math.abs(it - time))

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,11 +33,20 @@ public final class Guard {
      * @param longestWait how long {@link #tryAcquire} waits for the rate limit
      */
     public Guard(String name, Limits limits, Duration longestWait, Clock clock) {
+        this(name, limits, longestWait, clock, new HashMap<>());
+    }
+
+    /** @param shared the rate limits by their {@linkplain Limits#declaration declaration}; a missing one is added */
+    public Guard(String name, Limits limits, Duration longestWait, Clock clock, Map<Object, RateLimit> shared) {
         this.name = name;
         this.limits = limits;
         breaker = limits.hasCircuitBreaker() ? new Breaker(name, clock) : null;
         this.longestWait = longestWait;
-        rate = limits.calls() == 0 ? null : new RateLimit(limits.calls(), limits.period());
+        rate = limits.calls() == 0
+                ? null
+                : shared.computeIfAbsent(
+                        Objects.requireNonNullElse(limits.declaration(), name),
+                        it -> new RateLimit(limits.calls(), limits.period()));
     }
 
     public Limits limits() {

@@ -3,19 +3,34 @@ package dev.warren.messaging.limit;
 import dev.warren.messaging.Settings;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a handler or an effect protects the system that it calls.
  *
  * @param calls the most in each period; 0 for no rate limit
+ * @param declaration the same object for all handlers that share the rate limit, or null if it is not shared
  */
 @ApiStatus.Internal
-public record Limits(int calls, Duration period, boolean hasCircuitBreaker) {
+public record Limits(
+        int calls,
+        Duration period,
+        boolean hasCircuitBreaker,
+        @Nullable Object declaration) {
 
     public static final Limits NONE = new Limits(0, Duration.ZERO, false);
 
     /** A longer period could keep a received message beyond the broker's consumer timeout. */
     private static final Duration LONGEST_PERIOD = Duration.ofMinutes(1);
+
+    public Limits(int calls, Duration period, boolean hasCircuitBreaker) {
+        this(calls, period, hasCircuitBreaker, null);
+    }
+
+    /** Returns limits whose rate is shared by the handlers of all events that one declaration stands for. */
+    public Limits sharedBy(Object handlers) {
+        return calls == 0 ? this : new Limits(calls, period, hasCircuitBreaker, handlers);
+    }
 
     public Limits withRate(int most, Duration each) {
         Settings.between("The calls of a rate limit", most, 1, 1_000_000);

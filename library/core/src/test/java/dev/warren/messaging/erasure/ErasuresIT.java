@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +54,18 @@ class ErasuresIT {
                         "in the body ERASED person.erased.v1",
                         "in the properties ERASED person.erased.v1",
                         "of a type that nobody knows ERASED person.erased.v1");
+    }
+
+    @Test
+    void an_id_in_upper_case_counts_too() throws SQLException {
+        String id = ada.toString().toUpperCase(Locale.ROOT);
+        letter("in the body", "person.v1", "", id);
+        letter("in the properties", "person.v1", id, "");
+
+        erase(ada);
+
+        assertThat(tables.texts("select message_id from dead_letters")).isEmpty();
+        assertThat(mustForget("person.v1", "name of " + id)).isTrue();
     }
 
     @Test
