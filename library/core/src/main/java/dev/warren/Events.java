@@ -142,8 +142,12 @@ final class Events {
             }
             return event;
         } catch (IOException e) {
+            Optional<String> packed = foreign == null ? Optional.empty() : foreign.whyUnreadable();
+            // The cause would advise another mapper, which cannot help with such a body.
             throw new IllegalArgumentException(
-                    "%s cannot be deserialized as %s: %s".formatted(name, type.getSimpleName(), reason(e)), e);
+                    "%s cannot be deserialized as %s: %s"
+                            .formatted(name, type.getSimpleName(), packed.isPresent() ? packed.get() : reason(e)),
+                    packed.isPresent() ? null : e);
         }
     }
 

@@ -82,16 +82,15 @@ record ListenerHandlers(WarrenBuilder builder, Description service) {
 
     private static void configure(Listener listener, HandlerBuilder<?> handler) {
         ListenerAttributes options = listener.options();
-        boolean hasOwnQueues = !options.queues().declared().isEmpty();
         if (options.transactional()) {
-            handler.transactional((event, current) -> listener.transaction()
-                    .run(current.connection(), hasOwnQueues, () -> listener.call(event, current::message)));
+            handler.transactional((event, current) ->
+                    listener.transaction().run(current.connection(), () -> listener.call(event, current::message)));
             listener.transaction().transactions().ifPresent(handler::transactions);
         } else {
             handler.nonTransactional(
                     (event, message) -> listener.transaction().runWithout(() -> listener.call(event, () -> message)));
         }
-        if (hasOwnQueues) {
+        if (!options.queues().declared().isEmpty()) {
             handler.queues(options.queues().names().toArray(String[]::new));
         }
         if (options.concurrency() != 0) {

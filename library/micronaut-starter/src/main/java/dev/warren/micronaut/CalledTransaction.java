@@ -14,32 +14,24 @@ import java.sql.Connection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reports to {@link CalledMethods} a method that would behave differently in a listener's transaction. */
-record CalledTransaction(BeanContext beans, int isolation, boolean suspends)
-        implements MethodInterceptor<Object, Object> {
+/** Reports to {@link CalledMethods} a method whose isolation level would be ignored in a listener's transaction. */
+record CalledTransaction(BeanContext beans, int isolation) implements MethodInterceptor<Object, Object> {
 
     /** Returns empty if the method can lose nothing in a listener's transaction. */
     static Optional<CalledTransaction> of(BeanContext beans, AnnotationMetadata method) {
         var propagation = method.enumValue(Transactional.class, "propagation", Propagation.class)
                 .orElse(Propagation.REQUIRED);
-        if (propagation == Propagation.REQUIRES_NEW || propagation == Propagation.NOT_SUPPORTED) {
-            return Optional.of(new CalledTransaction(beans, Connection.TRANSACTION_NONE, true));
-        }
         return method.enumValue(Transactional.class, "isolation", Isolation.class)
                 .map(Isolation::getCode)
                 .filter(it ->
                         CalledMethods.isStrict(it) && !ListenerMethods.LEAVING_THE_TRANSACTION.contains(propagation))
-                .map(it -> new CalledTransaction(beans, it, false));
+                .map(it -> new CalledTransaction(beans, it));
     }
 
     @Override
     public @Nullable Object intercept(MethodInvocationContext<Object, Object> call) {
         String name = call.getDeclaringType().getSimpleName() + "." + call.getMethodName();
-        if (suspends) {
-            CalledMethods.requireNoPendingChanges(name, transaction -> isCurrent(call, transaction));
-        } else {
-            CalledMethods.requireIsolation(isolation, name, transaction -> isCurrent(call, transaction));
-        }
+        CalledMethods.requireIsolation(isolation, name, transaction -> isCurrent(call, transaction));
         return call.proceed();
     }
 

@@ -71,7 +71,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     name,
                     new ListenerParameters(context.getConversionService(), name, bean, method).signature(),
                     options,
-                    options.transactional() ? transaction(name, method) : USUAL,
+                    options.transactional() ? transaction(name, method, options) : USUAL,
                     arguments -> ((ExecutableMethod<Object, ?>) method).invoke(context.getBean(bean), arguments));
         } catch (IllegalArgumentException e) {
             throw Listener.invalid(name, e);
@@ -112,9 +112,17 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
             throw new IllegalArgumentException(
                     "propagation MANDATORY needs a transaction. Remove it, or remove transactional = false");
         }
+        boolean isAnnotated = method.hasStereotype(Transactional.class) || method.hasStereotype(JAKARTA);
+        if (options.transactional() && hasQueues(options) && (!isAnnotated || propagation == Propagation.SUPPORTS)) {
+            throw ListenerTransaction.notChosen();
+        }
     }
 
-    private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method) {
+    private static boolean hasQueues(ListenerAttributes options) {
+        return !options.queues().declared().isEmpty();
+    }
+
+    private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method, ListenerAttributes options) {
         if (!method.hasStereotype(Transactional.class)) {
             List<Class<?>> kept = List.of(method.classValues(JAKARTA, "dontRollbackOn"));
             return new ListenerTransaction(
@@ -123,8 +131,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     false,
                     failure -> kept.stream().anyMatch(it -> it.isInstance(failure)),
                     () -> {},
-                    failure -> Signal.RETRY,
-                    false);
+                    failure -> Signal.RETRY);
         }
         if (!context.containsBean(DataSource.class)) {
             return USUAL;
@@ -132,6 +139,9 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         var transactions = context.getBean(ManagedTransactions.class);
         String manager = method.stringValue(Transactional.class).orElse("");
         if (!manager.isEmpty() && !transactions.isManager(managerNamed(manager))) {
+            if (hasQueues(options)) {
+                throw ListenerTransaction.notChosen();
+            }
             log.warn(
                     "{} uses the transaction manager of another database. Its changes there are committed before the"
                             + " event is marked as handled, so they can be repeated",

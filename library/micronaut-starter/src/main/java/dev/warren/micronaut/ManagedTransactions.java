@@ -86,8 +86,7 @@ final class ManagedTransactions {
                 declared.isReadOnly().orElse(false),
                 failure -> declared.getDontRollbackOn().stream().anyMatch(it -> it.isInstance(failure)),
                 () -> {},
-                failure -> Signal.RETRY,
-                declared.getPropagationBehavior() != TransactionDefinition.Propagation.SUPPORTS);
+                failure -> Signal.RETRY);
     }
 
     private record OwnTransactions(ManagedTransactions all, Optional<Isolation> isolation, Optional<Duration> timeout)

@@ -2,6 +2,7 @@ package dev.warren.micronaut;
 
 import static io.micronaut.transaction.TransactionDefinition.Propagation.MANDATORY;
 import static io.micronaut.transaction.TransactionDefinition.Propagation.REQUIRES_NEW;
+import static io.micronaut.transaction.TransactionDefinition.Propagation.SUPPORTS;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
@@ -144,11 +145,34 @@ class StartupTest {
     @Singleton
     @Requires(property = "listener", value = "queues")
     static class Competing {
-        @WarrenListener(queues = "${listener}")
+        @WarrenListener(queues = "${listener}", transactional = false)
         void one(Left left) {}
 
-        @WarrenListener(queues = "queues")
+        @WarrenListener(queues = "queues", transactional = false)
         void other(Left left) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "undecided")
+    static class Undecided {
+        @WarrenListener(queues = "left")
+        void on(Left left) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "supports")
+    static class Supporting {
+        @Transactional(propagation = SUPPORTS)
+        @WarrenListener(queues = "left")
+        void on(Left left) {}
+    }
+
+    @Singleton
+    @Requires(property = "listener", value = "decided")
+    static class Decided {
+        @Transactional
+        @WarrenListener(queues = "left")
+        void on(Left left) {}
     }
 
     @Test
@@ -173,6 +197,9 @@ class StartupTest {
             listener | stream | Invalid @WarrenListener on unfinished.on: Warren cannot wait
             listener | mandatory | Invalid @WarrenListener on mandatory.on: propagation MANDATORY
             listener | jakarta | Invalid @WarrenListener on standard.on: propagation NEVER leaves
+            listener | undecided | Invalid @WarrenListener on undecided.on: it has queues, so it must choose
+            listener | supports | Invalid @WarrenListener on supporting.on: it has queues, so it must choose
+            listener | decided | Warren needs a PostgreSQL data source
             listener | duration | Invalid @WarrenListener on vague.on: timeout must be a duration such as 500ms but was soon
             listener | delay | Invalid @WarrenListener on delayed.on: retryDelay and maxRetryDelay need a number
             listener | rate | Invalid @WarrenListener on hasty.on: rateLimit must be a number and a period such as 10/1s but was 10/s

@@ -7,6 +7,7 @@ import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFac
 import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.messaging.converter.CompositeMessageConverter;
 
 /** The converter with which Spring AMQP would read the application's messages. Thread-safe. */
 final class ApplicationConverter {
@@ -26,17 +28,17 @@ final class ApplicationConverter {
     private static final String DEFAULT_FACTORY = "rabbitListenerContainerFactory";
 
     private final @Nullable MessageConverter converter;
-    private final @Nullable CheckedCodec mapper;
     private final int candidates;
-    private final PayloadConverter payloads;
+    private final ListenerConfigurers configurers;
+    private final Map<Object, Optional<CheckedCodec>> mappers = new ConcurrentHashMap<>();
     private final Set<String> reportedQueues = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> toCompare = ConcurrentHashMap.newKeySet();
 
-    private ApplicationConverter(@Nullable MessageConverter converter, int candidates, PayloadConverter payloads) {
+    private ApplicationConverter(
+            @Nullable MessageConverter converter, int candidates, ListenerConfigurers configurers) {
         this.converter = converter;
-        this.mapper = converter == null ? null : mapperOf(converter);
         this.candidates = candidates;
-        this.payloads = payloads;
+        this.configurers = configurers;
     }
 
     /** Prefers the converter of the default container factory. Returns empty if the application has none at all. */
@@ -53,23 +55,34 @@ final class ApplicationConverter {
         if (all.isEmpty()) {
             beans.getBeanProvider(MessageConverter.class).forEach(all::add);
         }
-        var payloads = PayloadConverter.find(beans);
-        return all.isEmpty() && payloads.registrars().isEmpty()
+        var configurers = ListenerConfigurers.find(beans);
+        return all.isEmpty() && configurers.registrars().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size(), payloads));
+                : Optional.of(
+                        new ApplicationConverter(all.size() == 1 ? all.getFirst() : usual, all.size(), configurers));
     }
 
-    PayloadConverter payloads() {
-        return payloads;
+    ListenerConfigurers configurers() {
+        return configurers;
     }
 
     /** Only Spring's own JSON converters are known to give the body to their mapper as it is. */
-    private static @Nullable CheckedCodec mapperOf(MessageConverter converter) {
-        if (!converter.getClass().getName().matches("org\\.springframework\\.amqp\\..*JsonMessageConverter")) {
-            return null;
+    private static Optional<CheckedCodec> mapperOf(Object converter) {
+        if (converter instanceof CompositeMessageConverter several) {
+            return several.getConverters().stream()
+                    .flatMap(it -> mapperOf(it).stream())
+                    .findFirst();
         }
-        Object mapper = Objects.requireNonNull(field(converter, "objectMapper"));
-        return mapper instanceof ObjectMapper two ? new Jackson2Codec(two) : Jackson3Codec.of(mapper);
+        if (!converter
+                .getClass()
+                .getName()
+                .matches("org\\.springframework\\.(amqp|messaging)\\..*Jackson2?(Json)?MessageConverter")) {
+            return Optional.empty();
+        }
+        var fields = new DirectFieldAccessor(converter);
+        Object mapper = Objects.requireNonNull(
+                fields.getPropertyValue(fields.isReadableProperty("objectMapper") ? "objectMapper" : "mapper"));
+        return Optional.of(mapper instanceof ObjectMapper two ? new Jackson2Codec(two) : Jackson3Codec.of(mapper));
     }
 
     private static @Nullable Object field(Object owner, String name) {
@@ -118,10 +131,11 @@ final class ApplicationConverter {
     }
 
     /** Reads the body again, because a converter does not report the fields that it skips. */
-    void requireNoMisnamedField(byte[] body, Type type) throws MisnamedFieldException {
+    void requireNoMisnamedField(Object reader, byte[] body, Type type) throws MisnamedFieldException {
+        var mapper = mappers.computeIfAbsent(reader, ApplicationConverter::mapperOf);
         try {
-            if (mapper != null) {
-                var unused = mapper.read(body, type);
+            if (mapper.isPresent()) {
+                var unused = mapper.get().read(body, type);
             }
         } catch (MisnamedFieldException e) {
             throw e;

@@ -1,6 +1,11 @@
 package dev.warren.spring;
 
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NEVER;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
 import dev.warren.messaging.handlers.CalledMethods;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Objects;
@@ -19,10 +24,10 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -57,20 +62,16 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
             }
         }
         Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
-        observeTemplate(target, name);
         try {
             ReflectionUtils.doWithFields(
                     target.getClass(),
-                    field -> {
-                        ReflectionUtils.makeAccessible(field);
-                        observeTemplate(field.get(target), name);
-                    },
+                    field -> observeTemplate(field, target, name),
                     field -> TransactionOperations.class.isAssignableFrom(field.getType()));
         } catch (IllegalStateException e) {
             log.debug(
                     "The fields of the bean {} cannot be read, so its transaction templates are not checked", name, e);
         }
-        return bean;
+        return bean instanceof TransactionTemplate template && lacksCheck(template) ? checked(template, name) : bean;
     }
 
     private static void observe(TransactionAspectSupport interceptor) {
@@ -80,30 +81,48 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
         }
     }
 
-    private static void observeTemplate(@Nullable Object candidate, String bean) {
-        if (candidate instanceof TransactionTemplate template && needsCheck(template)) {
-            PlatformTransactionManager manager = template.getTransactionManager();
-            if (manager != null && !(manager instanceof CheckedManager)) {
-                template.setTransactionManager(new CheckedManager(manager, "The TransactionTemplate of " + bean));
+    private static void observeTemplate(Field field, Object owner, String bean) throws IllegalAccessException {
+        ReflectionUtils.makeAccessible(field);
+        if (field.get(owner) instanceof TransactionTemplate template && lacksCheck(template)) {
+            try {
+                field.set(owner, checked(template, bean));
+            } catch (IllegalAccessException inRecordOrConstant) {
+                warnUnchecked(bean);
             }
         }
     }
 
-    private static boolean needsCheck(TransactionDefinition definition) {
-        return suspends(definition) || CalledMethods.isStrict(definition.getIsolationLevel());
+    private static boolean lacksCheck(TransactionTemplate template) {
+        return !(template instanceof CheckedTemplate) && needsCheck(template);
     }
 
-    private static boolean suspends(TransactionDefinition definition) {
-        return definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
-                || definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
+    /** Returns a copy, because an application may cast the template's manager, which therefore cannot be wrapped. */
+    private static TransactionTemplate checked(TransactionTemplate template, String bean) {
+        PlatformTransactionManager manager = template.getTransactionManager();
+        if (manager == null || template.getClass() != TransactionTemplate.class) {
+            warnUnchecked(bean);
+            return template;
+        }
+        return new CheckedTemplate(manager, template, "The TransactionTemplate of " + bean);
+    }
+
+    private static void warnUnchecked(String bean) {
+        log.warn(
+                "The isolation level of the TransactionTemplate of {} is silently ignored in a listener's transaction."
+                        + " Give each @WarrenListener that uses it the same level, or transactional = false",
+                bean);
+    }
+
+    private static boolean needsCheck(TransactionDefinition definition) {
+        return CalledMethods.isStrict(definition.getIsolationLevel())
+                && switch (definition.getPropagationBehavior()) {
+                    case PROPAGATION_REQUIRES_NEW, PROPAGATION_NOT_SUPPORTED, PROPAGATION_NEVER -> false;
+                    default -> true;
+                };
     }
 
     private static void check(TransactionDefinition definition, String caller, Supplier<@Nullable Object> manager) {
-        if (suspends(definition)) {
-            CalledMethods.requireNoPendingChanges(caller, it -> isCurrent(it, manager.get()));
-        } else if (definition.getPropagationBehavior() != TransactionDefinition.PROPAGATION_NEVER) {
-            CalledMethods.requireIsolation(definition.getIsolationLevel(), caller, it -> isCurrent(it, manager.get()));
-        }
+        CalledMethods.requireIsolation(definition.getIsolationLevel(), caller, it -> isCurrent(it, manager.get()));
     }
 
     /** A manager that does not name its data source, such as one for JTA, is taken to include all of them. */
@@ -158,24 +177,20 @@ final class CalledTransactions implements BeanPostProcessor, SmartInitializingSi
         }
     }
 
-    private record CheckedManager(PlatformTransactionManager manager, String caller)
-            implements PlatformTransactionManager {
+    private static final class CheckedTemplate extends TransactionTemplate {
+        private final String caller;
+
+        CheckedTemplate(PlatformTransactionManager manager, TransactionDefinition definition, String caller) {
+            super(manager, definition);
+            this.caller = caller;
+        }
+
         @Override
-        public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
-            if (definition != null && needsCheck(definition)) {
-                check(definition, caller, () -> manager);
+        public <T extends @Nullable Object> T execute(TransactionCallback<T> action) {
+            if (needsCheck(this)) {
+                check(this, caller, this::getTransactionManager);
             }
-            return manager.getTransaction(definition);
-        }
-
-        @Override
-        public void commit(TransactionStatus status) {
-            manager.commit(status);
-        }
-
-        @Override
-        public void rollback(TransactionStatus status) {
-            manager.rollback(status);
+            return super.execute(action);
         }
     }
 }

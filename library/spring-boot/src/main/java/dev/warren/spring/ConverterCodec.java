@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessageProperties;
 import org.springframework.amqp.support.converter.MessageConverter;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.messaging.converter.SmartMessageConverter;
 import org.springframework.messaging.support.GenericMessage;
+import org.springframework.util.ClassUtils;
 
 /** Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else. */
 record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements CheckedCodec {
@@ -52,12 +55,19 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
     private Object convertOrRead(ForeignMessage message, Type type) throws IOException {
         MessageConverter converter = application.forQueue(message.queue());
         Object event = converter == null ? null : convert(converter, message, type);
-        if (event == null || !ResolvableType.forType(type).toClass().isInstance(event)) {
+        if (converter == null
+                || event == null
+                || !ResolvableType.forType(type).toClass().isInstance(event)) {
             requireUnconverted(event);
             return convertPayloadOrRead(message, event == null ? message.body().clone() : event, type);
         }
+        return unlessFieldsAreLost(converter, event, message, type);
+    }
+
+    private Object unlessFieldsAreLost(Object converter, Object event, ForeignMessage message, Type type)
+            throws IOException {
         try {
-            application.requireNoMisnamedField(message.body(), type);
+            application.requireNoMisnamedField(converter, message.body(), type);
             return event;
         } catch (MisnamedFieldException lostByTheConverter) {
             try {
@@ -69,34 +79,26 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
     }
 
     private Object convertPayloadOrRead(ForeignMessage message, Object payload, Type type) throws IOException {
-        var converter = application.payloads().current();
+        var converter = application.configurers().converter();
         if (converter == null || payload instanceof Map) {
             return own.read(message, type);
         }
         var unconverted = new GenericMessage<>(payload, SentHeaders.of(message));
         Class<?> raw = ResolvableType.forType(type).toClass();
-        Object converted = attempt(() -> converter.fromMessage(unconverted, raw));
-        if (converted == null) {
-            return own.read(message, type);
-        }
-        Object read;
-        try {
-            read = own.read(message, type);
-        } catch (IOException writtenWithAnotherMapper) {
-            return requireWithoutTypeArguments(converted, type);
-        }
-        TwoReadings readings = TwoReadings.compare(read, converted, own);
-        return readings == TwoReadings.FIRST_HAS_MORE || (readings == TwoReadings.SAME && !raw.equals(type))
-                ? read
-                : requireWithoutTypeArguments(converted, type);
+        Object converted = attempt(() -> converter instanceof SmartMessageConverter smart
+                ? smart.fromMessage(unconverted, raw, parameterOf(type))
+                : converter.fromMessage(unconverted, raw));
+        return converted == null ? own.read(message, type) : unlessFieldsAreLost(converter, converted, message, type);
     }
 
-    /** Such a converter takes type arguments only from the parameter of a method. */
-    private static Object requireWithoutTypeArguments(Object converted, Type type) throws IOException {
-        if (type instanceof Class) {
-            return converted;
-        }
-        throw failure("of a RabbitListenerConfigurer cannot read the generic type " + type.getTypeName());
+    /** Such a converter takes type arguments only from the parameter of a method, but a handler need not be a method. */
+    private static MethodParameter parameterOf(Type type) {
+        return new MethodParameter(ClassUtils.getMethod(Object.class, "equals", Object.class), 0) {
+            @Override
+            public Type getGenericParameterType() {
+                return type;
+            }
+        };
     }
 
     private static @Nullable Object convert(MessageConverter converter, ForeignMessage message, Type type)

@@ -9,7 +9,7 @@ import org.springframework.util.ClassUtils;
 
 /** Removes from Spring's transaction what a call of a listener has added, once its SQL is rolled back. */
 final class FailedCall {
-    static final boolean HAS_JPA =
+    private static final boolean HAS_JPA =
             ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder", FailedCall.class.getClassLoader())
                     && ClassUtils.isPresent("jakarta.persistence.EntityManager", FailedCall.class.getClassLoader());
 

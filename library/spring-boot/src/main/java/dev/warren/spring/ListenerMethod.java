@@ -68,7 +68,7 @@ record ListenerMethod(
         return checked(() -> {
             var advice = new ListenerAdvice(this);
             advice.checkAnnotations();
-            QueueListenerChecks.checkPersistenceContext(this);
+            QueueListenerChecks.checkTransaction(this);
             return new Listener(name(), signature(), attributes(), transaction.apply(this), invoker(advice));
         });
     }

@@ -9,36 +9,30 @@ import dev.warren.messaging.handlers.Signature;
 import dev.warren.messaging.handlers.Signature.Parameter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.FlowAdapters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.convert.ApplicationConversionService;
-import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
-import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
 import org.springframework.messaging.handler.annotation.Payload;
-import org.springframework.messaging.handler.annotation.ValueConstants;
 import org.springframework.messaging.support.GenericMessage;
 import org.springframework.validation.BeanPropertyBindingResult;
 import org.springframework.validation.SmartValidator;
+import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.ValidationAnnotationUtils;
 
 /**
@@ -67,7 +61,7 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
     private Parameter parameter(MethodParameter parameter, Type resolved) {
         Header header = parameter.getParameterAnnotation(Header.class);
         if (header != null) {
-            return header(parameter, header);
+            return HeaderArgument.of(beans, parameter, header);
         }
         if (parameter.hasParameterAnnotation(Headers.class) || resolved == MessageHeaders.class) {
             return new Parameter(null, (event, message) -> new MessageHeaders(headers(message.get())));
@@ -92,58 +86,30 @@ record ListenerParameters(ConfigurableListableBeanFactory beans, String name, Cl
         return CurrentMessage.asSent().map(SentHeaders::of).orElseGet(() -> new HashMap<>(message.headers()));
     }
 
-    private Parameter header(MethodParameter parameter, Header header) {
-        parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
-        String key = header.name().isEmpty() ? parameter.getParameterName() : beans.resolveEmbeddedValue(header.name());
-        if (key == null) {
-            throw new IllegalArgumentException("@Header needs a name, or the compiler flag -parameters");
-        }
-        String fallback = header.defaultValue().equals(ValueConstants.DEFAULT_NONE)
-                ? null
-                : beans.resolveEmbeddedValue(header.defaultValue());
-        return Parameter.header(key, value -> {
-            Object sent = CurrentMessage.asSent()
-                    .map(it -> SentHeaders.of(it).get(key))
-                    .orElse(value);
-            Object given = sent == null ? fallback : sent;
-            if (given == null && header.required() && !parameter.isOptional()) {
-                throw new IllegalArgumentException("missing");
-            }
-            return convert(given, parameter);
-        });
-    }
-
-    private static @Nullable Object convert(@Nullable Object value, MethodParameter parameter) {
-        if (value == null || value instanceof String) {
-            return convertText((String) value, parameter);
-        }
-        if (parameter.nestedIfOptional().getNestedParameterType().isInstance(value)) {
-            return parameter.getParameterType() == Optional.class ? Optional.of(value) : value;
-        }
-        return value instanceof byte[] bytes
-                ? convertText(new String(bytes, StandardCharsets.UTF_8), parameter)
-                : ApplicationConversionService.getSharedInstance()
-                        .convert(value, TypeDescriptor.forObject(value), new TypeDescriptor(parameter));
-    }
-
-    private static @Nullable Object convertText(@Nullable String text, MethodParameter parameter) {
-        return text == null && parameter.getParameterType() == Optional.class
-                ? Optional.empty()
-                : ApplicationConversionService.getSharedInstance()
-                        .convert(text, TypeDescriptor.valueOf(String.class), new TypeDescriptor(parameter));
-    }
-
     private Parameter validated(Type event, Object[] hints) {
-        SmartValidator validator = beans.getBeanProvider(SmartValidator.class).getIfUnique();
-        if (validator == null) {
+        SmartValidator bean = beans.getBeanProvider(SmartValidator.class).getIfUnique();
+        var configurers = ListenerConfigurers.find(beans);
+        if (bean == null && configurers.validator() == null) {
             log.warn(
-                    "{} asks for validation, but the application has no validator. Add spring-boot-starter-validation",
+                    "{} asks for validation, but the application has no validator bean. Add"
+                            + " spring-boot-starter-validation, unless a RabbitListenerConfigurer sets a validator",
                     name);
-            return Parameter.of(event);
         }
         return new Parameter(event, (received, message) -> {
             var errors = new BeanPropertyBindingResult(received, "event");
-            validator.validate(received, errors, hints);
+            Validator configured = configurers.validator();
+            // Spring AMQP does not ask whether its validator supports a class, but it gets only existing queues.
+            if (configured != null
+                    && (CurrentMessage.asSent().isPresent() || configured.supports(received.getClass()))) {
+                if (configured instanceof SmartValidator smart) {
+                    smart.validate(received, errors, hints);
+                } else {
+                    configured.validate(received, errors);
+                }
+            }
+            if (bean != null && !errors.hasErrors()) {
+                bean.validate(received, errors, hints);
+            }
             if (errors.hasErrors()) {
                 // The codes name the constraint and the field, but not the value, which may be personal.
                 throw new NonRetryableException("The event is invalid: "

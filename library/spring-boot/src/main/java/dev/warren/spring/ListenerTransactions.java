@@ -86,8 +86,7 @@ final class ListenerTransactions {
                 attribute.isReadOnly(),
                 failure -> hasNoRollbackRule(attribute, failure),
                 transactions::flush,
-                ListenerTransactions::signal,
-                attribute.getPropagationBehavior() != TransactionDefinition.PROPAGATION_SUPPORTS);
+                ListenerTransactions::signal);
     }
 
     /** Under Spring AMQP, a listener without a transaction keeps what it did before it acknowledged a message. */
@@ -98,8 +97,7 @@ final class ListenerTransactions {
                 false,
                 failure -> signal(failure) == Signal.ACKNOWLEDGE && transactions.canCommit(),
                 transactions::flush,
-                ListenerTransactions::signal,
-                false);
+                ListenerTransactions::signal);
     }
 
     /** As in Spring AMQP, the outermost of these exceptions among the causes decides. */
@@ -120,6 +118,9 @@ final class ListenerTransactions {
         if (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_MANDATORY) {
             throw new IllegalArgumentException(
                     "propagation MANDATORY needs a transaction of its own transaction manager. Remove the propagation");
+        }
+        if (listener.hasQueues()) {
+            throw ListenerTransaction.notChosen();
         }
         log.warn(
                 "{} uses the transaction manager of another database. Its changes there are committed before the event"

@@ -43,6 +43,8 @@ public @interface WarrenListener {
      * messages, and no other listener does; see {@link dev.warren.HandlerBuilder#queues}. Listeners for different
      * classes can share a queue if their other attributes are equal. The default {@link #name} is this text.
      *
+     * <p>Such a listener must have {@code @Transactional}, or set {@link #transactional} to false.
+     *
      * <p>A value is a name, a property placeholder or an expression that returns names or {@code Queue} beans, such as
      * {@code #{evictions.name}}. The bean can be an {@code AnonymousQueue}.
      */

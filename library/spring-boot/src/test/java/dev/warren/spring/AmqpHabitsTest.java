@@ -12,20 +12,30 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
+import jakarta.validation.Valid;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.amqp.rabbit.annotation.EnableRabbit;
+import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
 import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.validation.Validator;
 
 /** Habits of Spring applications that need neither a broker nor PostgreSQL. */
 @Isolated
@@ -38,13 +48,13 @@ class AmqpHabitsTest {
         @Autowired
         ApplicationEventPublisher events;
 
-        @WarrenListener(queues = "cash")
+        @WarrenListener(queues = "cash", transactional = false)
         void cash(PaymentReceived payment) {
             calls.add("cash");
             events.publishEvent(payment);
         }
 
-        @WarrenListener(queues = "карты")
+        @WarrenListener(queues = "карты", transactional = false)
         void card(PaymentReceived payment) {
             calls.add("card");
         }
@@ -92,6 +102,78 @@ class AmqpHabitsTest {
                 .withPropertyValues("warren.enabled=true")
                 .withBean(ReactiveTransactionManager.class, () -> manager)
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("does not support R2DBC"));
+    }
+
+    static class Labels {
+        final List<Object> values = new ArrayList<>();
+
+        @WarrenListener
+        void on(
+                @Valid PaymentReceived payment,
+                @Header(name = "#{'reg' + 'ion'}", required = false) String region,
+                @Header(name = "${label.header}", required = false) String label,
+                @Header(name = "none", defaultValue = "#{null}") String none,
+                @Header(name = "empty", defaultValue = "usual") String empty,
+                @Header(name = "flag", required = false) boolean flag) {
+            values.addAll(Arrays.asList(region, label, none, empty, flag));
+        }
+    }
+
+    @Test
+    void headers_follow_the_rules_of_spring() {
+        withoutDatabase()
+                .withPropertyValues("label.header=colour")
+                .withBean(Labels.class)
+                .run(context -> {
+                    context.getBean(WarrenTester.class)
+                            .deliver(new PaymentReceived("Ada"), Map.of("region", "eu", "colour", "red", "empty", ""));
+
+                    assertThat(context.getBean(Labels.class).values).containsExactly("eu", "red", null, "usual", false);
+                });
+    }
+
+    @Test
+    void the_validator_of_a_listener_configurer_is_used() {
+        var validator = Validator.forType(PaymentReceived.class, (payment, errors) -> errors.reject("forged"));
+        var methods = new DefaultMessageHandlerMethodFactory();
+        methods.setValidator(validator);
+
+        for (var configurer : List.<RabbitListenerConfigurer>of(
+                it -> it.setValidator(validator), it -> it.setMessageHandlerMethodFactory(methods))) {
+            withoutDatabase()
+                    .withUserConfiguration(RabbitListeners.class)
+                    .withBean(RabbitListenerConfigurer.class, () -> configurer)
+                    .withBean(Labels.class)
+                    .run(context -> assertThatThrownBy(() -> context.getBean(WarrenTester.class)
+                                    .deliver(new PaymentReceived("Ada"), Map.of("flag", "true")))
+                            .hasStackTraceContaining("forged"));
+        }
+    }
+
+    @EnableRabbit
+    static class RabbitListeners {}
+
+    static class Archive {
+        final TransactionTemplate template;
+
+        Archive(JdbcTransactionManager manager) {
+            template = new TransactionTemplate(manager);
+            template.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+        }
+    }
+
+    @Test
+    void a_template_keeps_its_transaction_manager_and_its_settings() {
+        onH2().withBean(Archive.class)
+                .withInitializer(
+                        it -> it.getBeanFactory().addBeanPostProcessor(new CalledTransactions(it.getBeanFactory())))
+                .run(context -> {
+                    var template = context.getBean(Archive.class).template;
+
+                    assertThat(template.getTransactionManager())
+                            .isSameAs(context.getBean(JdbcTransactionManager.class));
+                    assertThat(template.getIsolationLevel()).isEqualTo(TransactionDefinition.ISOLATION_SERIALIZABLE);
+                });
     }
 
     record Mailer(String password) {}

@@ -8,7 +8,14 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.events.PlainMessages;
+import java.io.IOException;
 import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.Message;
@@ -22,11 +29,16 @@ import org.springframework.amqp.support.converter.SimpleMessageConverter;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** The differential test in tools/spring-versions compares the usual cases with Spring AMQP itself. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -57,13 +69,24 @@ class ConverterCodecTest {
 
     record Visit(String guestName, OffsetDateTime at) {}
 
+    private static final String BLANK_VISIT = "{'guestName':'','at':'2026-01-01T00:30:00+02:00'}";
+    private static final Visit CONVERTED_VISIT = new Visit(null, OffsetDateTime.parse("2025-12-31T22:30Z"));
+
+    private static BasicProperties.Builder json() {
+        return new BasicProperties.Builder().contentType("application/json");
+    }
+
+    private static byte[] bytes(String body) {
+        return body.replace('\'', '"').getBytes(UTF_8);
+    }
+
     private Object readVisit(String body, boolean isFromWarren) {
+        return readVisit(null, new ForeignMessage("visits", "", json().build(), bytes(body), isFromWarren));
+    }
+
+    private Object readVisit(ApplicationJson setting, ForeignMessage message) {
         var service = Warren.service("meters").event(Visit.class, "meter.visited.v1");
-        ApplicationJson.apply(null, service, beans);
-        var properties =
-                new BasicProperties.Builder().contentType("application/json").build();
-        var message = new ForeignMessage(
-                "visits", "", properties, body.replace('\'', '"').getBytes(UTF_8), isFromWarren);
+        ApplicationJson.apply(setting, service, beans);
         return ((ForeignMessage.Reader)
                         service.publishes(Visit.class).contract().read())
                 .read("meter.visited.v1", message);
@@ -93,11 +116,9 @@ class ConverterCodecTest {
         assertThat(readVisit("{'guestName':'Ada'}", true)).isEqualTo(new Visit("Ada", null));
     }
 
-    @Test
-    void the_converter_of_a_listener_configurer_is_used() {
+    private void addConfigurer(JsonMapper mapper) {
         var methods = new DefaultMessageHandlerMethodFactory();
-        methods.setMessageConverter(
-                new org.springframework.messaging.converter.JacksonJsonMessageConverter(readingMilliseconds()));
+        methods.setMessageConverter(new org.springframework.messaging.converter.JacksonJsonMessageConverter(mapper));
         RabbitListenerConfigurer configurer = registrar -> registrar.setMessageHandlerMethodFactory(methods);
         var listeners = new RabbitListenerAnnotationBeanPostProcessor();
         beans.registerSingleton("configurer", configurer);
@@ -105,6 +126,99 @@ class ConverterCodecTest {
         listeners.setEndpointRegistry(new RabbitListenerEndpointRegistry());
         listeners.setBeanFactory(beans);
         listeners.afterSingletonsInstantiated();
+    }
+
+    private static JsonMapper blankAsNull() {
+        var module = new SimpleModule().addDeserializer(String.class, new ValueDeserializer<String>() {
+            @Override
+            public String deserialize(JsonParser parser, DeserializationContext context) {
+                return parser.getValueAsString().isBlank() ? null : parser.getValueAsString();
+            }
+        });
+        return JsonMapper.builder().addModule(module).build();
+    }
+
+    @Test
+    void the_converter_of_a_configurer_decides_unless_warren_wrote_the_message() {
+        addConfigurer(blankAsNull());
+
+        assertThat(readVisit(BLANK_VISIT, false)).isEqualTo(CONVERTED_VISIT);
+        assertThat(readVisit(BLANK_VISIT, true))
+                .isEqualTo(new Visit("", OffsetDateTime.parse("2026-01-01T00:30+02:00")));
+    }
+
+    record Batch<T>(List<T> items) {}
+
+    @Test
+    void the_converter_of_a_configurer_reads_type_arguments() throws IOException {
+        addConfigurer(blankAsNull());
+        var codec = new ConverterCodec(
+                new BothJacksonsCodec(), ApplicationConverter.find(beans).orElseThrow());
+        var message = new ForeignMessage("visits", "", json().build(), bytes("{'items':[" + BLANK_VISIT + "]}"), false);
+
+        assertThat(codec.read(message, new ParameterizedTypeReference<Batch<Visit>>() {}.getType()))
+                .isEqualTo(new Batch<>(List.of(CONVERTED_VISIT)));
+    }
+
+    @Test
+    void a_field_that_the_converter_of_a_configurer_would_skip_is_kept_or_refused() {
+        addConfigurer(JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .build());
+
+        assertThat(readVisit("{'guestName':'Ada'}", false)).isEqualTo(new Visit("Ada", null));
+        assertThatThrownBy(() -> readVisit("{'guest-name':'Ada'}", false)).hasMessageContaining("guest-name");
+    }
+
+    @Test
+    void an_app_id_and_an_event_name_do_not_make_a_message_one_of_warren() {
+        beans.registerSingleton("converter", new JacksonJsonMessageConverter(blankAsNull()));
+        var bare = json().appId("desk").headers(received("a"));
+        var ofSpring = json().appId("desk")
+                .headers(received(UUID.randomUUID().toString()))
+                .contentEncoding("UTF-8")
+                .timestamp(new Date(0))
+                .deliveryMode(2)
+                .priority(0);
+
+        for (var properties : List.of(bare, ofSpring)) {
+            assertThat(readVisit(null, PlainMessages.asSent(properties.build(), bytes(BLANK_VISIT))))
+                    .isEqualTo(CONVERTED_VISIT);
+        }
+    }
+
+    private static Map<String, Object> received(String id) {
+        return Map.of(
+                "warren-source-queue",
+                "visits",
+                "warren-original-type",
+                "meter.visited.v1",
+                "warren-original-message-id",
+                id);
+    }
+
+    @Test
+    void a_compressed_or_batched_message_is_refused_with_a_remedy_that_works() {
+        beans.registerSingleton("converter", kebab);
+
+        for (var properties : List.of(
+                json().contentEncoding("gzip:UTF-8"),
+                json().contentEncoding("deflate, UTF-8"),
+                json().contentEncoding("zip"),
+                json().headers(Map.of("springBatchFormat", "lengthHeader4")))) {
+            var message =
+                    new ForeignMessage("visits", "", properties.build(), new byte[] {0, 0, 0, 2, '{', '}'}, false);
+            for (var setting : Arrays.asList(null, ApplicationJson.DEFAULT)) {
+                assertThatThrownBy(() -> readVisit(setting, message))
+                        .hasMessageContainingAll("@RabbitListener", "publisher")
+                        .hasMessageNotContaining("warren.json");
+            }
+        }
+    }
+
+    @Test
+    void the_converter_of_a_listener_configurer_is_used() {
+        addConfigurer(readingMilliseconds());
 
         assertThat(readVisit("{'at':86400000}", false))
                 .isEqualTo(new Visit(null, OffsetDateTime.parse("1970-01-02T00:00:00Z")));

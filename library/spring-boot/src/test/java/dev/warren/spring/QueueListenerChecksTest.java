@@ -7,18 +7,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.spring.contracts.Billing.PaymentReceived;
+import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.amqp.rabbit.config.RetryInterceptorBuilder;
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
+import org.springframework.amqp.support.postprocessor.DelegatingDecompressingPostProcessor;
+import org.springframework.amqp.support.postprocessor.GUnzipPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 @Isolated
+@ExtendWith(OutputCaptureExtension.class)
 class QueueListenerChecksTest {
     private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     private final SimpleRabbitListenerContainerFactory factory = new SimpleRabbitListenerContainerFactory();
@@ -48,28 +56,59 @@ class QueueListenerChecksTest {
         public void card(PaymentReceived payment) {}
     }
 
-    private void checkWithJpa(Class<?> type) {
-        if (!beans.containsBean("manager")) {
-            beans.registerSingleton("manager", new JpaTransactionManager());
+    @Test
+    void a_listener_with_queues_must_choose_its_transaction() {
+        for (Class<?> listener : List.of(Plain.class, Supporting.class)) {
+            withoutDatabase()
+                    .withBean(listener)
+                    .run(context -> assertThat(context)
+                            .getFailure()
+                            .hasStackTraceContaining(listener.getSimpleName() + ".on")
+                            .hasStackTraceContaining("transactional = false")
+                            .hasStackTraceContaining("add @Transactional"));
         }
-        ListenerMethod.declaredIn(type)
-                .forEach((method, options) -> QueueListenerChecks.checkPersistenceContext(
-                        new ListenerMethod(beans, "payments", type, method, options)));
+        withoutDatabase()
+                .withBean(Remedied.class)
+                .withBean(WithoutQueues.class)
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    static class Elsewhere {
+        @WarrenListener(queues = "cash")
+        @Transactional("archive")
+        public void on(PaymentReceived payment) {}
     }
 
     @Test
-    void with_jpa_a_listener_with_queues_must_choose_its_transaction() {
-        withoutDatabase()
-                .withBean(Plain.class)
-                .withInitializer(it -> it.getBeanFactory().registerSingleton("manager", new JpaTransactionManager()))
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .hasStackTraceContaining("Plain.on")
-                        .hasStackTraceContaining("transactional = false")
-                        .hasStackTraceContaining("add @Transactional"));
-        assertThatThrownBy(() -> checkWithJpa(Supporting.class)).hasMessageContaining("persistence context");
-        assertThatCode(() -> checkWithJpa(Remedied.class)).doesNotThrowAnyException();
-        assertThatCode(() -> checkWithJpa(WithoutQueues.class)).doesNotThrowAnyException();
+    void a_transaction_on_another_database_is_no_such_choice() {
+        var database = new DriverManagerDataSource("jdbc:h2:mem:");
+        beans.registerSingleton("archive", new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+        beans.registerSingleton("elsewhere", new Elsewhere());
+        var transactions = new ListenerTransactions(
+                beans, new ApplicationTransactions(beans, database, new JdbcTransactionManager(database)), () -> {});
+
+        assertThatThrownBy(() -> transactions.of(ListenerMethod.findAll(beans).getFirst()))
+                .hasMessageContaining("transactional = false");
+    }
+
+    @Test
+    void a_container_customizer_is_reported(CapturedOutput log) {
+        beans.registerSingleton("customized", factory);
+        factory.setContainerCustomizer(container -> container.setAfterReceivePostProcessors(message -> message));
+
+        QueueListenerChecks.checkContainerFactories(beans);
+
+        assertThat(log).contains("factory customized has a ContainerCustomizer");
+    }
+
+    @Test
+    void decompression_is_reported_with_a_remedy_that_needs_no_interceptor(CapturedOutput log) {
+        beans.registerSingleton("zipped", factory);
+        factory.setAfterReceivePostProcessors(new DelegatingDecompressingPostProcessor(), new GUnzipPostProcessor());
+
+        QueueListenerChecks.checkContainerFactories(beans);
+
+        assertThat(log).contains("factory zipped decompresses", "Keep @RabbitListener");
     }
 
     @Test
@@ -79,7 +118,7 @@ class QueueListenerChecksTest {
                 withoutDatabase().withBean("tenants", SimpleRabbitListenerContainerFactory.class, () -> factory);
 
         application
-                .withBean(Plain.class)
+                .withBean(Remedied.class)
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasStackTraceContaining("factory tenants")

@@ -1,6 +1,8 @@
 package dev.warren.messaging.encoding;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A message from an existing queue or exchange, with the properties that its publisher set. */
@@ -8,6 +10,23 @@ import org.jetbrains.annotations.ApiStatus;
 @SuppressWarnings("ArrayRecordComponent") // it is only passed on, and never compared
 public record ForeignMessage(
         String queue, String routingKey, BasicProperties properties, byte[] body, boolean isFromWarren) {
+    private static final Pattern COMPRESSED = Pattern.compile("(?i)(gzip|deflate|zip)\\b.*");
+
+    /** Returns the reason and the remedy if the body is in a form that only the publisher's framework unpacks. */
+    public Optional<String> whyUnreadable() {
+        String remedy = "Keep the framework's own listener, such as @RabbitListener, for the queue " + queue;
+        if (COMPRESSED.matcher(String.valueOf(properties.getContentEncoding())).matches()) {
+            return Optional.of(
+                    "Warren does not decompress a body with content_encoding %s. %s, or stop compressing in the publisher"
+                            .formatted(properties.getContentEncoding(), remedy));
+        }
+        if (properties.getHeaders() != null && properties.getHeaders().containsKey("springBatchFormat")) {
+            return Optional.of(
+                    "Warren does not split a batch with the header springBatchFormat. %s, or stop batching in the publisher"
+                            .formatted(remedy));
+        }
+        return Optional.empty();
+    }
 
     /** The {@code read} function of a contract implements this if it needs more of such a message than its body. */
     public interface Reader {

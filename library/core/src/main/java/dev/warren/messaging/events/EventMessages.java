@@ -42,7 +42,7 @@ public final class EventMessages<E> {
 
     private static final String PREFIX = ReceivedEvents.PREFIX;
     private static final int PERSISTENT = 2;
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Pattern SEQUENCE = Pattern.compile("0*[1-9][0-9]{0,17}");
 
     private final Participant participant;

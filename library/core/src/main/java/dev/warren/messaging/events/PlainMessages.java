@@ -56,19 +56,23 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
         if (queue == null || ContentTypes.mediaType(properties.getContentType()).equals(ContentTypes.MASS_TRANSIT)) {
             return null;
         }
-        String type = Headers.text(properties, ORIGINAL_TYPE);
-        return new ForeignMessage(
-                queue,
-                Objects.requireNonNullElse(Headers.text(properties, ROUTING_KEY), ""),
-                properties
-                        .builder()
-                        .type(type)
-                        .messageId(Headers.text(properties, ORIGINAL_ID))
-                        .build(),
-                body,
-                properties.getAppId() != null
-                        && type != null
-                        && EVENT_NAME.matcher(type).matches());
+        var sent = properties
+                .builder()
+                .type(Headers.text(properties, ORIGINAL_TYPE))
+                .messageId(Headers.text(properties, ORIGINAL_ID))
+                .build();
+        String routingKey = Objects.requireNonNullElse(Headers.text(properties, ROUTING_KEY), "");
+        return new ForeignMessage(queue, routingKey, sent, body, isFromWarren(sent));
+    }
+
+    /** Warren's plain messages have no marker, but always these properties. Spring AMQP always sets a priority. */
+    private static boolean isFromWarren(BasicProperties sent) {
+        return sent.getAppId() != null
+                && sent.getTimestamp() != null
+                && sent.getPriority() == null
+                && "UTF-8".equals(sent.getContentEncoding())
+                && EventMessages.ID.matcher(String.valueOf(sent.getMessageId())).matches()
+                && EVENT_NAME.matcher(String.valueOf(sent.getType())).matches();
     }
 
     /** Returns the delivery with its type and id if they can be found. Otherwise {@link #requireIdentified} says why. */

@@ -2,11 +2,8 @@ package dev.warren.messaging.handlers;
 
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -22,27 +19,17 @@ public final class CalledMethods implements AutoCloseable {
     /** PostgreSQL's {@code in_failed_sql_transaction}. */
     private static final String ABORTED = "25P02";
 
-    /** The transaction's id cannot tell, because Warren has already written to its own tables. */
-    private static final String CHANGED_TABLES = """
-            select c.relname from pg_locks l join pg_class c on c.oid = l.relation
-            where l.pid = pg_backend_pid() and l.mode <> 'AccessShareLock' and l.mode <> 'SIReadLock'
-                and c.relkind in ('r', 'p') and c.relname <> all('{%s}')
-            order by 1""".formatted(String.join(",", Schema.TABLES));
-
     private final Connection transaction;
     private final ListenerTransaction listener;
-    private final boolean expectsCommits;
     private @Nullable NonRetryableException violation;
 
-    private CalledMethods(Connection transaction, ListenerTransaction listener, boolean hasOwnQueues) {
+    private CalledMethods(Connection transaction, ListenerTransaction listener) {
         this.transaction = transaction;
         this.listener = listener;
-        // It was a framework's listener, under which each call committed before the next began.
-        expectsCommits = hasOwnQueues && !listener.isDeclared();
     }
 
-    static CalledMethods begin(Connection transaction, ListenerTransaction listener, boolean hasOwnQueues) {
-        var methods = new CalledMethods(transaction, listener, hasOwnQueues);
+    static CalledMethods begin(Connection transaction, ListenerTransaction listener) {
+        var methods = new CalledMethods(transaction, listener);
         CURRENT.set(methods);
         return methods;
     }
@@ -70,36 +57,6 @@ public final class CalledMethods implements AutoCloseable {
                     @WarrenListener(transactional = false)""".formatted(
                     method, wanted == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE_READ"));
             throw current.violation;
-        }
-    }
-
-    /**
-     * Call this before a method that suspends the current transaction. Outside a listener it does nothing.
-     *
-     * @param suspends whether the method would suspend the transaction of this connection
-     * @throws NonRetryableException if it would miss changes that the listener takes to be committed, or wait for them
-     */
-    public static void requireNoPendingChanges(String method, Predicate<Connection> suspends) {
-        CalledMethods current = CURRENT.get();
-        if (current == null || !current.expectsCommits || !suspends.test(current.transaction)) {
-            return;
-        }
-        List<String> tables = current.changedTables();
-        if (!tables.isEmpty()) {
-            current.violation = new NonRetryableException("""
-                    %s runs outside the listener's transaction, so it would miss the uncommitted changes to %s or \
-                    wait for their locks. Set @WarrenListener(transactional = false), or add @Transactional to the \
-                    listener if the method does not need those changes""".formatted(method, tables));
-            throw current.violation;
-        }
-    }
-
-    private List<String> changedTables() {
-        listener.flush().run();
-        try {
-            return Sql.select(transaction, CHANGED_TABLES, row -> row.text("relname"));
-        } catch (SQLException e) {
-            throw new IllegalStateException("Cannot read the locks of the listener's transaction", e);
         }
     }
 

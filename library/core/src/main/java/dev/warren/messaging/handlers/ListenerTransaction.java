@@ -20,7 +20,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param keepsChanges whether a no-rollback rule matches a failure
  * @param flush writes what the framework has deferred, so that a failure in it counts against this event
  * @param signal what the framework's own listeners mean by an exception
- * @param isDeclared whether the listener would also have this transaction without Warren
  */
 @ApiStatus.Internal
 public record ListenerTransaction(
@@ -29,8 +28,7 @@ public record ListenerTransaction(
         boolean readOnly,
         Predicate<Throwable> keepsChanges,
         Runnable flush,
-        Function<Throwable, Signal> signal,
-        boolean isDeclared) {
+        Function<Throwable, Signal> signal) {
 
     public enum Signal {
         RETRY,
@@ -41,21 +39,23 @@ public record ListenerTransaction(
     /** For a listener without a transaction annotation. */
     public static ListenerTransaction usual(Runnable flush) {
         return new ListenerTransaction(
-                Optional.empty(),
-                Connection.TRANSACTION_NONE,
-                false,
-                failure -> false,
-                flush,
-                failure -> Signal.RETRY,
-                false);
+                Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY);
+    }
+
+    /** Returns the error for a listener with queues that has no transaction of its own, but would get Warren's. */
+    public static IllegalArgumentException notChosen() {
+        return new IllegalArgumentException("""
+                it has queues, so it must choose whether its calls share one transaction. Set transactional = false \
+                to let each call commit separately and accept repeated calls, or add @Transactional with the default \
+                propagation and the transaction manager of Warren's database""");
     }
 
     public interface Call {
         void run() throws Exception;
     }
 
-    public void run(Connection transaction, boolean hasOwnQueues, Call listener) throws Exception {
-        try (var methods = CalledMethods.begin(transaction, this, hasOwnQueues)) {
+    public void run(Connection transaction, Call listener) throws Exception {
+        try (var methods = CalledMethods.begin(transaction, this)) {
             try (var calls = AdvisedCalls.begin(transaction, this)) {
                 if (readOnly) {
                     runReadOnly(transaction, listener);

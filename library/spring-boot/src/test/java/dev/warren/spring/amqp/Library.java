@@ -83,17 +83,19 @@ class Library {
             return handled;
         }
 
-        @WarrenListener(queues = {"${library.queue}", "#{'renewed'}"})
+        @WarrenListener(
+                queues = {"${library.queue}", "#{'renewed'}"},
+                transactional = false)
         public void lend(Loan loan) {
             handled.add("lend " + loan.book());
         }
 
-        @WarrenListener(queues = "returned")
+        @WarrenListener(queues = "returned", transactional = false)
         public void takeBack(Loan loan) {
             handled.add("take back " + loan.book());
         }
 
-        @WarrenListener(queues = "#{evictions}", retries = 1, retryDelay = "10ms")
+        @WarrenListener(queues = "#{evictions}", transactional = false, retries = 1, retryDelay = "10ms")
         public void evict(Loan loan, MessageMetadata message) {
             if (message.attempt() == 1) {
                 throw new IllegalStateException("the cache is busy");
@@ -101,7 +103,7 @@ class Library {
             handled.add("evict " + loan.book());
         }
 
-        @WarrenListener(queues = "shelving", retries = 0)
+        @WarrenListener(queues = "shelving", transactional = false, retries = 0)
         public void shelve(Loan steps) {
             for (String step : steps.book().split(" ", -1)) {
                 switch (step) {
@@ -114,15 +116,19 @@ class Library {
             handled.add("shelve " + steps.book());
         }
 
-        @WarrenListener(queues = "audited")
+        @WarrenListener(queues = "audited", retries = 0)
         @Transactional
         public void audit(Loan loan) {
             shelves.add(loan.book());
             shelves.separately();
+            if (loan.book().equals("never")) {
+                shelves.never();
+            }
             handled.add("audit " + loan.book());
         }
 
         @WarrenListener(queues = "labelled", retries = 1, retryDelay = "10ms")
+        @Transactional
         public void label(
                 Message<Loan> loan,
                 @Header("genres") List<String> genres,
@@ -145,7 +151,7 @@ class Library {
             }
         }
 
-        @WarrenListener(queues = "lost")
+        @WarrenListener(queues = "lost", transactional = false)
         public void lose(BookId book) {
             handled.add("lose " + book.value());
         }
@@ -163,6 +169,7 @@ class Library {
 
         /** Was a {@code Function<Loan, Reminder>} of Spring Cloud Stream, in the group "desk". */
         @WarrenListener(queues = "overdue.desk")
+        @Transactional
         public void remind(Loan loan) {
             warren.publish(new Reminder(loan.book()));
         }

@@ -11,8 +11,10 @@ import dev.warren.local.RabbitAdminException;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.events.PlainMessages;
 import dev.warren.spring.WarrenTemplate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,8 +114,7 @@ class MovingFromAmqpIT {
     }
 
     @Test
-    void only_a_listener_that_expects_its_changes_to_be_committed_cannot_leave_its_transaction()
-            throws InterruptedException {
+    void called_methods_can_leave_the_transaction_that_a_listener_has_chosen() throws InterruptedException {
         var database = application.getBean(JdbcTemplate.class);
         database.execute("create table shelved (book text)");
 
@@ -121,13 +122,19 @@ class MovingFromAmqpIT {
             send("", "shelving", "{'book':'" + steps + "'}");
         }
         send("", "audited", "{'book':'Ivanhoe'}");
+        send("", "audited", "{'book':'never'}");
 
-        awaitHandled("shelve separately outside Ulysses", "audit Ivanhoe");
+        awaitHandled(
+                "shelve Emma separately",
+                "shelve Dune outside",
+                "shelve never",
+                "shelve separately outside Ulysses",
+                "audit Ivanhoe");
         await().untilAsserted(() -> assertThat(database.queryForList("select reason from dead_letters", String.class))
-                .hasSize(3)
+                .hasSize(1)
                 .allMatch(it -> it.contains("transactional = false")));
         assertThat(database.queryForList("select book from shelved", String.class))
-                .containsExactlyInAnyOrder("Ulysses", "Ivanhoe");
+                .containsExactlyInAnyOrder("Emma", "Dune", "Ulysses", "Ivanhoe");
     }
 
     @Test
@@ -177,6 +184,21 @@ class MovingFromAmqpIT {
         var reminder = await().until(() -> rabbit.receive("reminders.mail"), Objects::nonNull);
         assertThat(reminder.getBody()).asString(UTF_8).isEqualTo("{\"book\":\"Emma\"}");
         assertThat(reminder.getMessageProperties().getContentType()).isEqualTo("application/json");
+    }
+
+    @Test
+    void a_message_that_warren_sends_to_an_existing_exchange_is_recognized() {
+        send("overdue", "overdue", "{'book':'Dune'}");
+
+        var sent = await().until(() -> rabbit.execute(it -> it.basicGet("reminders.mail", true)), Objects::nonNull);
+        var received = sent.getProps()
+                .builder()
+                .headers(Map.of(
+                        "warren-source-queue", "reminders.mail",
+                        "warren-original-type", sent.getProps().getType(),
+                        "warren-original-message-id", sent.getProps().getMessageId()));
+        assertThat(PlainMessages.asSent(received.build(), sent.getBody()).isFromWarren())
+                .isTrue();
     }
 
     @Test

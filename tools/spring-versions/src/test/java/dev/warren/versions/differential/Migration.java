@@ -8,9 +8,10 @@ final class Migration {
 
     /** One retry is enough to tell a retried failure from a rejection. */
     static String annotation(Scenario scenario, List<String> queues) {
-        String attributes = "retries = 1, retryDelay = \"1ms\", transactional = " + !scenario.rule().isRemedied();
+        String retries = "retries = 1, retryDelay = \"1ms\"";
         return scenario.layout() == Scenario.Layout.MOVED_PUBLISHER
-                ? "@WarrenListener(%s)".formatted(attributes)
-                : "@WarrenListener(%s, %s)".formatted(scenario.attribute(queues), attributes);
+                ? "@WarrenListener(%s, transactional = %s)".formatted(retries, !scenario.rule().isRemedied())
+                : "@WarrenListener(%s, %s, transactional = %s)"
+                        .formatted(scenario.attribute(queues), retries, !scenario.rule().annotation.isEmpty());
     }
 }

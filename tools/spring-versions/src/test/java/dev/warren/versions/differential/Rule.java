@@ -23,7 +23,7 @@ enum Rule {
         this.body = body;
     }
 
-    /** Returns whether Warren cannot do what Spring AMQP does, and must name the remedy instead. */
+    /** Returns whether a listener without queues cannot do what Spring AMQP does, and must name the remedy. */
     boolean needsRemedy() {
         return this == SERVICE_SERIALIZABLE || this == CATCHES;
     }

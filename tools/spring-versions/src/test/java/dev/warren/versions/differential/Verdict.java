@@ -33,14 +33,14 @@ enum Verdict {
             }
             return after.deadLetters().isEmpty() || scenario.rule() == Rule.REJECTS ? SAME : UNEXPLAINED;
         }
+        boolean isOwnMessage = scenario.layout() == Scenario.Layout.MOVED_PUBLISHER;
         boolean losesValues = before.rows().stream().anyMatch(it -> EMPTY_VALUE.matcher(it.payload()).find());
         if (after.rows().isEmpty() && !after.deadLetters().isEmpty()) {
             boolean namesRemedy = after.deadLetters().stream()
-                    .allMatch(it -> (scenario.rule().needsRemedy() && it.contains("transactional = false"))
+                    .allMatch(it -> (isOwnMessage && scenario.rule().needsRemedy() && it.contains("transactional = false"))
                             || (losesValues && it.contains("@JsonAlias")));
             return namesRemedy ? REFUSED : UNEXPLAINED;
         }
-        boolean isOwnMessage = scenario.layout() == Scenario.Layout.MOVED_PUBLISHER;
         if (isOwnMessage && before.rows().isEmpty() && isAsSent(after)) {
             return AS_SENT;
         }

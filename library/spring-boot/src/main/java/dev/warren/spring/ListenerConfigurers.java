@@ -11,29 +11,45 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.messaging.converter.GenericMessageConverter;
 import org.springframework.messaging.converter.MessageConverter;
 import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
+import org.springframework.validation.Validator;
 
-/** Finds the converter that a {@link RabbitListenerConfigurer} sets for what Spring AMQP leaves as bytes or text. */
-record PayloadConverter(List<RabbitListenerEndpointRegistrar> registrars) {
+/** What the {@link RabbitListenerConfigurer} beans have set. They run only after all beans exist, so ask late. */
+record ListenerConfigurers(List<RabbitListenerEndpointRegistrar> registrars) {
 
-    static PayloadConverter find(ListableBeanFactory beans) {
+    static ListenerConfigurers find(ListableBeanFactory beans) {
         if (beans.getBeanNamesForType(RabbitListenerConfigurer.class).length == 0) {
-            return new PayloadConverter(List.of());
+            return new ListenerConfigurers(List.of());
         }
-        return new PayloadConverter(beans.getBeanProvider(RabbitListenerAnnotationBeanPostProcessor.class).stream()
+        return new ListenerConfigurers(beans.getBeanProvider(RabbitListenerAnnotationBeanPostProcessor.class).stream()
                 .map(it -> (RabbitListenerEndpointRegistrar)
                         Objects.requireNonNull(new DirectFieldAccessor(it).getPropertyValue("registrar")))
                 .toList());
     }
 
-    /** The configurers run only after all beans exist. */
+    /** Returns the converter for what Spring AMQP leaves as bytes or text. */
     @Nullable
-    MessageConverter current() {
+    MessageConverter converter() {
         for (var registrar : registrars) {
             if (registrar.getMessageHandlerMethodFactory() instanceof DefaultMessageHandlerMethodFactory factory
                     && new DirectFieldAccessor(factory).getPropertyValue("messageConverter")
                             instanceof MessageConverter converter
                     && !(converter instanceof GenericMessageConverter)) {
                 return converter;
+            }
+        }
+        return null;
+    }
+
+    /** As in Spring AMQP, a factory for handler methods replaces the registrar's validator with its own. */
+    @Nullable
+    Validator validator() {
+        for (var registrar : registrars) {
+            Object found =
+                    registrar.getMessageHandlerMethodFactory() instanceof DefaultMessageHandlerMethodFactory factory
+                            ? new DirectFieldAccessor(factory).getPropertyValue("validator")
+                            : registrar.getValidator();
+            if (found instanceof Validator validator) {
+                return validator;
             }
         }
         return null;
