@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** The database, broker and settings that a {@link WarrenBuilder} collects, and the engine that is made of them. */
 final class EngineOptions {
     private final String service;
-    private final Map<String, Object> settings = new HashMap<>();
+    private final Map<String, Object> settings = new HashMap<>(Engine.BUILDER_DEFAULTS);
 
     @Nullable
     DataSource database;
@@ -50,9 +50,6 @@ final class EngineOptions {
 
     EngineOptions(String service) {
         this.service = service;
-        // The application migrates its own tables, and no administrator is assumed to create its queues.
-        settings.put("messaging.migrations.application-scripts", false);
-        settings.put("messaging.topology.declare", true);
     }
 
     static ConnectionFactory connectionFactory(String uri) {

@@ -41,7 +41,7 @@ public record MessagingConfiguration(
 
         @Setting(
                 usual = "2s",
-                meaning = "Interval between trial calls to an unavailable dependency, such as the payment provider")
+                meaning = "Interval between trial calls to an unavailable dependency, such as a payment provider")
         Duration probeInterval,
 
         @Setting(
@@ -246,7 +246,7 @@ public record MessagingConfiguration(
 
             @Setting(
                     usual = "false",
-                    meaning = "If true, the service is not ready while the role of `datasources.default` has "
+                    meaning = "If true, the service is not ready while the data source's role has "
                             + "permission to create or alter tables")
             boolean byOwnerOnly,
 

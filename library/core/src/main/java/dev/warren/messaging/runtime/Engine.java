@@ -25,6 +25,7 @@ import dev.warren.messaging.retention.RetentionSettings;
 import dev.warren.messaging.supervision.Lifecycle;
 import dev.warren.messaging.topology.TopologySettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +53,13 @@ public final class Engine {
             RequestSettings.class,
             RetentionSettings.class,
             TopologySettings.class);
+
+    /**
+     * The defaults of the builder and the starters that replace those of the records. Such an application migrates its
+     * own tables, and no administrator is assumed to create its queues.
+     */
+    public static final Map<String, Object> BUILDER_DEFAULTS =
+            Map.of("messaging.migrations.application-scripts", false, "messaging.topology.declare", true);
 
     final DeadLetterSettings deadLetterSettings;
     final HandlerSettings handlerSettings;

@@ -3,22 +3,23 @@ package dev.warren.system.documents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page of all settings, below a base that says what no record does. */
+/** The page of the shop's settings. Its base lists those that no record describes. */
 final class Configuration {
+
+    static final String HEADER = "| Setting | Variable | Type | Default | Description |\n|---|---|---|---|---|\n";
 
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,13 +31,16 @@ final class Configuration {
 
     /** As Markdown; the same as long as the code is. */
     static String text() {
-        try (var base = Configuration.class.getResourceAsStream("configuration-base.md")) {
-            var page = new StringBuilder(new String(base.readAllBytes(), StandardCharsets.UTF_8));
-            Stream.concat(ofServices(), Messaging.SETTINGS.stream().map(Configuration::ofRuntime))
+        try {
+            var page = new StringBuilder(
+                    BasePage.read("configuration-base.md").replace("<!-- library defaults -->\n", differingDefaults()));
+            ofServices()
                     .sorted(Comparator.comparing(Section::name).thenComparing(Section::type))
                     .forEach(section -> {
-                        page.append("\n").append(section.meaning()).append("\n\n");
-                        page.append("| Setting | Variable | Type | Default | Description |\n|---|---|---|---|---|\n");
+                        page.append("\n")
+                                .append(section.meaning())
+                                .append("\n\n")
+                                .append(HEADER);
                         section.rows().forEach(page::append);
                     });
             return page.toString();
@@ -45,44 +49,17 @@ final class Configuration {
         }
     }
 
-    /** The runtime's settings as editors know them; those of other records the compiler describes. The same as long as the code is. */
-    static String hints() {
-        var hints = JSON.createObjectNode();
-        var groups = hints.putArray("groups");
-        var properties = hints.putArray("properties");
-        for (var type : Messaging.SETTINGS) {
-            var group = type.getAnnotation(Setting.Group.class);
-            groups.addObject()
-                    .put("name", group.name())
-                    .put("type", type.getName())
-                    .put("description", group.meaning());
-            for (var setting : Settings.of(type)) {
-                var described = properties
-                        .addObject()
-                        .put("name", setting.name())
-                        .put("type", setting.type().getTypeName())
-                        .put("sourceType", type.getName())
-                        .put("description", setting.meaning());
-                if (!setting.usual().isEmpty()) {
-                    described.put("defaultValue", setting.usual());
-                }
-            }
-        }
-        return hints.toPrettyString() + "\n";
+    private static String differingDefaults() {
+        return Messaging.SETTINGS.stream()
+                .flatMap(group -> Settings.of(group).stream())
+                .filter(it -> !it.usual().equals(LibraryConfiguration.defaultOf(it)))
+                .map(it ->
+                        "| `%s` | `%s` | `%s` |\n".formatted(it.name(), it.usual(), LibraryConfiguration.defaultOf(it)))
+                .collect(Collectors.joining());
     }
 
     private static boolean isOfRuntime(String type) {
         return Messaging.SETTINGS.stream().anyMatch(it -> it.getName().equals(type));
-    }
-
-    private static Section ofRuntime(Class<? extends Record> type) {
-        var group = type.getAnnotation(Setting.Group.class);
-        return new Section(
-                group.name(),
-                type.getName(),
-                group.meaning(),
-                Settings.of(type).stream()
-                        .map(it -> row(it.name(), it.type().getTypeName(), it.usual(), it.meaning())));
     }
 
     /** What the compiler wrote of each record that Micronaut fills. */
@@ -116,14 +93,18 @@ final class Configuration {
         return new ArrayList<>(ours.values());
     }
 
-    private static String row(String name, String type, String usual, String meaning) {
+    static String row(String name, String type, String usual, String meaning) {
         return "| `%s` | `%s` | %s | %s | %s |\n"
                 .formatted(
                         name,
                         name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"),
-                        type.replaceFirst("<.*", "").replaceFirst(".*[.$]", "").toLowerCase(Locale.ROOT),
+                        typeName(type),
                         usual.isEmpty() ? "" : "`" + usual + "`",
                         meaning);
+    }
+
+    static String typeName(String type) {
+        return type.replaceFirst("<.*", "").replaceFirst(".*[.$]", "").toLowerCase(Locale.ROOT);
     }
 
     /** From Javadoc to Markdown. */

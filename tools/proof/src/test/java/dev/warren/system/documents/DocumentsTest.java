@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class DocumentsTest {
+
+    private static final Path PROJECT = Path.of("../..");
 
     @Test
     void the_openapi_document_is_the_generated_one() throws IOException {
@@ -30,12 +34,67 @@ class DocumentsTest {
 
     @Test
     void what_editors_know_of_the_runtimes_settings_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.HINTS, Configuration.hints());
+        assertUpToDate(DocumentsCommand.HINTS, LibraryConfiguration.hints());
+    }
+
+    @Test
+    void the_list_of_the_librarys_settings_is_the_generated_one() throws IOException {
+        assertUpToDate(DocumentsCommand.LIBRARY_CONFIGURATION, LibraryConfiguration.text(PROJECT));
+    }
+
+    @Test
+    void the_list_of_error_codes_is_the_generated_one() throws IOException {
+        assertUpToDate(DocumentsCommand.CODES, CodesPage.text(PROJECT));
+    }
+
+    /** Searches the text of the source, so that it notices a way to report a code that the scanner does not know. */
+    @Test
+    void every_code_with_a_message_is_listed_and_every_listed_code_exists() throws IOException {
+        var reported = Pattern.compile("\"\\s*([A-Z]+(?:_[A-Z]+)+)(?:: |\",\\s*\\(?\"[A-Za-z%][^\"]* )");
+        var listed = found("(?m)^\\| `([A-Z_0-9]+)`", Files.readString(PROJECT.resolve(DocumentsCommand.CODES)));
+        var words = found("([A-Z_]{4,}): ", Files.readString(PROJECT.resolve("deploy/docker/refuse-downgrade")));
+        var codes = new TreeSet<>(words);
+        for (Path file : Sources.ofProduct()) {
+            String source = Files.readString(file);
+            reported.matcher(source).results().forEach(it -> codes.add(it.group(1)));
+            words.addAll(found("([A-Z][A-Z_0-9]{3,})", source));
+        }
+
+        assertThat(codes).as("codes that CodeScanner must find").isNotEmpty().isSubsetOf(listed);
+        assertThat(listed).as("codes in error-codes-base.md").allMatch(words::contains);
+    }
+
+    @Test
+    void the_properties_that_each_starter_reads_are_listed_for_it() throws IOException {
+        var spring = new TreeSet<String>();
+        var micronaut = new TreeSet<String>();
+        for (Path file : Sources.ofProduct()) {
+            boolean isOfSpring = file.startsWith(PROJECT.resolve("library/spring-boot"));
+            if (isOfSpring || file.toString().matches(".*/(micronaut-starter|console/micronaut)/.*")) {
+                String source = Files.readString(file);
+                var read = isOfSpring ? spring : micronaut;
+                read.addAll(found("(?<!prefix = )\"(warren\\.[a-z.-]*[a-z])\"", source));
+                found("property\\(environment, \"([a-z-]+)\"", source).forEach(it -> read.add("warren.console." + it));
+                if (source.contains("prefix = \"warren.console\"")) {
+                    found("(?m)^ {8}[^.\n]*(?:\\) )?\\w+ (\\w+)(?:,|\\) \\{)$", source.replace("WarrenConsole.", ""))
+                            .forEach(it -> read.add("warren.console."
+                                    + it.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)));
+                }
+            }
+        }
+        String page = LibraryConfiguration.text(PROJECT);
+
+        assertThat(found("(?m)^\\| `(warren\\.[^`]+)`", page))
+                .as("the properties in %s", LibraryConfiguration.STARTER_METADATA)
+                .isEqualTo(spring);
+        assertThat(found("(?m)^\\| `(warren\\.[^`]+)` \\| both", page))
+                .as("the properties that are not in LibraryConfiguration.SPRING_ONLY")
+                .isEqualTo(micronaut);
     }
 
     @Test
     void what_a_deployment_is_told_of_each_service_is_the_generated_one() throws IOException {
-        for (var file : Deployment.texts(Path.of("../..")).entrySet()) {
+        for (var file : Deployment.texts(PROJECT).entrySet()) {
             assertUpToDate(file.getKey(), file.getValue());
         }
     }
@@ -76,8 +135,16 @@ class DocumentsTest {
         }
     }
 
+    private static Set<String> found(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(it -> it.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private static void assertUpToDate(Path document, String generated) throws IOException {
-        assertThat(Files.readString(Path.of("../..").resolve(document)))
+        assertThat(Files.readString(PROJECT.resolve(document)))
                 .as("%s is up to date; otherwise: ./warren documents, then read what it changed", document)
                 .isEqualTo(generated);
     }

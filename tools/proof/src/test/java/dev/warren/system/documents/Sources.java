@@ -1,11 +1,8 @@
 package dev.warren.system.documents;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The Java files of all modules, for rules that no compiler knows. */
 public final class Sources {
@@ -16,32 +13,10 @@ public final class Sources {
 
     /** Those that run for users; tests are not among them. */
     public static List<Path> ofProduct() throws IOException {
-        return in("src/main/java");
+        return SourceFiles.in(PROJECT, "src/main/java");
     }
 
     public static List<Path> ofTests() throws IOException {
-        return in("src/test/java");
-    }
-
-    private static List<Path> in(String sourceFolder) throws IOException {
-        try (Stream<Path> modules = Stream.of(
-                        Files.list(PROJECT),
-                        Files.list(PROJECT.resolve("library")),
-                        Files.list(PROJECT.resolve("library/extras")),
-                        Files.list(PROJECT.resolve("tools")))
-                .flatMap(folders -> folders)) {
-            return modules.map(module -> module.resolve(sourceFolder))
-                    .filter(Files::isDirectory)
-                    .flatMap(Sources::javaFiles)
-                    .toList();
-        }
-    }
-
-    private static Stream<Path> javaFiles(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return SourceFiles.in(PROJECT, "src/test/java");
     }
 }
