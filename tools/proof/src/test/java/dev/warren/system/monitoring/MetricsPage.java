@@ -11,10 +11,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The table of docs/reference/metrics.md. */
+/** The tables of the two pages that list the metrics. */
 final class MetricsPage {
 
-    private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
+    static final Path LIBRARY = Path.of("../../docs/reference/library-metrics.md");
+    static final Path SHOP = Path.of("../../docs/reference/metrics.md");
+
+    private static final Pattern ONLY_AT = Pattern.compile("(?m)^\\| ([a-z][a-z, -]*) \\| (`warren_.*) \\|$");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`( †)?");
 
     /** @param always whether it is there before there is anything to tell */
@@ -32,22 +35,41 @@ final class MetricsPage {
     }
 
     static MetricsPage read() throws IOException {
+        var rows = new ArrayList<>(read(LIBRARY).rows);
+        rows.addAll(read(SHOP).rows);
+        return new MetricsPage(rows);
+    }
+
+    static MetricsPage read(Path page) throws IOException {
+        String shop = Files.readString(SHOP);
         var rows = new ArrayList<Row>();
-        for (String line : Files.readAllLines(PAGE)) {
+        for (String line : Files.readAllLines(page)) {
             String[] cells = line.split(" *\\| *", -1);
             if (line.startsWith("| `")) {
                 var name = NAME.matcher(cells[1]);
                 if (!name.matches()) {
-                    throw new IllegalStateException(PAGE + " has a row without a metric: " + line);
+                    throw new IllegalStateException(page + " has a row without a metric: " + line);
                 }
                 var labels = NAME.matcher(cells[2])
                         .results()
                         .map(label -> label.group(1))
                         .collect(Collectors.toSet());
-                rows.add(new Row(name.group(1), name.group(2) == null, labels, cells[4]));
+                String at = page.equals(SHOP) ? cells[4] : servicesOf(name.group(1), shop);
+                rows.add(new Row(name.group(1), name.group(2) == null, labels, at));
             }
         }
         return new MetricsPage(rows);
+    }
+
+    /** All services have a metric of the library, unless the shop's page names it by its name or with a wildcard. */
+    private static String servicesOf(String metric, String shopPage) {
+        return ONLY_AT.matcher(shopPage)
+                .results()
+                .filter(row -> metric.matches(
+                        row.group(2).replace("`", "").replace("*", ".*").replace(", ", "|")))
+                .map(row -> row.group(1))
+                .findFirst()
+                .orElse("all");
     }
 
     /** Every metric that it names. */
