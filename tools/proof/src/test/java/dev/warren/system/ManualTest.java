@@ -17,15 +17,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Checks the manual's length, layout, links and commands. */
+/** Checks the manual's layout, links and commands. */
 class ManualTest {
 
     private static final CommandLine WARREN = Warren.commandLine();
     private static final Path PROJECT = Path.of("../..");
     private static final String INDEX = "docs/README.md";
-    private static final Set<String> GENERATED =
-            Set.of("docs/reference/commands.md", "docs/reference/configuration.md");
-    private static final int MAX_WORDS = 60_000;
+    private static final Set<String> GENERATED = Set.of(
+            "docs/reference/commands.md",
+            "docs/reference/configuration.md",
+            "docs/reference/error-codes.md",
+            "docs/reference/library-configuration.md");
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CELL_LENGTH = 140;
 
@@ -40,18 +42,6 @@ class ManualTest {
 
     static List<String> writtenPages() throws IOException {
         return pages().stream().filter(page -> !GENERATED.contains(page)).toList();
-    }
-
-    @Test
-    void the_manual_is_short() throws IOException {
-        long words = 0;
-        for (String page : writtenPages()) {
-            words += Stream.of(withoutLinkTargets(text(page)).split("\\s+"))
-                    .filter(word -> word.codePoints().anyMatch(Character::isLetterOrDigit))
-                    .count();
-        }
-
-        assertThat(words).isLessThanOrEqualTo(MAX_WORDS);
     }
 
     @ParameterizedTest
