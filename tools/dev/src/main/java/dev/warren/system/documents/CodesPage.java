@@ -71,7 +71,7 @@ final class CodesPage {
                 .filter(it -> WORD.matcher(it).results().count() >= FEWEST_WORDS)
                 .distinct()
                 .map(CodesPage::escaped)
-                .collect(Collectors.joining("<br>"));
+                .collect(Collectors.joining(" <br>"));
         if (messages.isEmpty()) {
             throw new IllegalStateException("The source has no readable message for %s in %s. Add a row to %s"
                     .formatted(found.getFirst().code(), found.getFirst().file(), BASE));
