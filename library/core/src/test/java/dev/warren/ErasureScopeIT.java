@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Patient 5 and bed 5 have their numbers from different sequences. */
 @Tag("slow")
@@ -40,7 +42,10 @@ class ErasureScopeIT {
     record Noted(int number) {}
 
     @Event(value = "ward.referred.v1", aliases = "org.clinic.Referred")
-    record Referred(int patientId) {}
+    record Referred(String guest) {}
+
+    @Event("ward.guest-erased.v1")
+    record GuestErased(String guest) {}
 
     record Stay(int number, int patient) {}
 
@@ -87,21 +92,26 @@ class ErasureScopeIT {
         }
     }
 
-    @Test
-    void the_subject_of_a_foreign_cloud_event_can_be_the_number_of_the_person() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "org.clinic.Referred, 5",
+        "ward.referred.v1, 5",
+        "ward.referred.v1, 0198c5a4-7b1e-7c3d-9a52-6f0e8d2b4c17"
+    })
+    void a_foreign_cloud_event_is_erased_by_its_subject(String type, String guest) throws Exception {
         try (var ward = new Workshop();
                 var clinic = connect(ward)) {
             ward.start(ward.service()
-                    .publishes(PatientErased.class)
-                    .erasesSubjectOn(PatientErased.class, Referred.class)
+                    .publishes(GuestErased.class)
+                    .erasesSubjectOn(GuestErased.class, Referred.class)
                     .on(Referred.class, (it, transaction) -> {
                         throw new NonRetryableException("no bed");
                     }));
-            refer(clinic.createChannel(), 5, 6);
+            refer(clinic.createChannel(), type, guest, "6");
             ward.awaitDeadLetters(2);
 
-            ward.publish(new PatientErased(5));
-            refer(clinic.createChannel(), 5, 7);
+            ward.publish(new GuestErased(guest));
+            refer(clinic.createChannel(), type, guest, "7");
 
             await().untilAsserted(() -> assertThat(
                             ward.texts("select convert_from(body, 'UTF8')::json ->> 'subject' from dead_letters"))
@@ -115,14 +125,14 @@ class ErasureScopeIT {
         return factory.newConnection();
     }
 
-    private static void refer(Channel channel, int... patients) throws IOException {
+    private static void refer(Channel channel, String type, String... guests) throws IOException {
         var structured = new BasicProperties.Builder()
                 .contentType("application/cloudevents+json")
                 .build();
-        for (int patient : patients) {
+        for (String guest : guests) {
             String event = """
-                    {"specversion": "1.0", "id": "%s", "source": "/clinic", "type": "org.clinic.Referred",
-                     "subject": "%s", "data": {"patientId": %2$s}}""".formatted(UUID.randomUUID(), patient);
+                    {"specversion": "1.0", "id": "%s", "source": "/clinic", "type": "%s", "subject": "%s",
+                     "time": "2026-03-01T10:00:00Z", "sequence": "1", "data": {"guest": "%3$s"}}""".formatted(UUID.randomUUID(), type, guest);
             channel.basicPublish("", "workshop.events", structured, event.getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -170,14 +170,15 @@ class LimitsIT {
                             }
                             call(job.name());
                         })));
-        shop.publish(IntStream.range(0, 30)
-                .mapToObj(i -> new Job((i < 10 ? "bad " : "good ") + i))
+        shop.publish(IntStream.range(0, 12)
+                .mapToObj(i -> new Job((i < 11 ? "bad " : "good ") + i))
                 .toArray());
         await().until(() -> isOpen(warren, "handler fax"));
 
         shop.publish(new Job("bad again"));
 
-        await().until(() -> accepted.size() == 20);
+        await().until(() -> accepted.contains("good 11"));
+        assertThat(called.indexOf("good 11")).isLessThan(14);
     }
 
     @Test

@@ -43,6 +43,9 @@ public record Erasures(Privacy privacy) {
 
     private static final int ROWS_AT_ONCE = 16;
 
+    /** AMQP's limit for the property, in bytes. */
+    private static final int LONGEST_TYPE = 255;
+
     /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
     private static final String LETTERS = """
             select id, subject, type, handler, message_id, properties,
@@ -146,25 +149,28 @@ public record Erasures(Privacy privacy) {
 
     /** Returns a message in a form in which an erasure finds its ids. */
     public static Delivery searchable(Delivery delivery) {
-        return withPlainIds(withSubjectId(delivery));
+        return withPlainIds(withTypeAndSubjectId(delivery));
     }
 
-    /** Another publisher's CloudEvent lacks the UUID that Warren sends beside a subject that is a number or a text. */
-    private static Delivery withSubjectId(Delivery delivery) {
+    /** Adds what Warren sends with its own CloudEvents: the type as a property, and the UUID of a subject that is a text. */
+    private static Delivery withTypeAndSubjectId(Delivery delivery) {
+        var properties = delivery.properties();
         CloudEvent event;
         try {
-            event = EventMessages.event(delivery.properties(), delivery.body());
+            event = EventMessages.event(properties, delivery.body());
         } catch (RuntimeException noCloudEvent) {
             return delivery;
         }
-        String subject = event.getSubject();
-        if (subject == null || ID.matcher(subject).matches() || event.getExtension("subjectid") != null) {
-            return delivery;
+        if (properties.getType() == null && event.getType().getBytes(StandardCharsets.UTF_8).length <= LONGEST_TYPE) {
+            properties = properties.builder().type(event.getType()).build();
         }
-        var properties = Headers.with(
-                delivery.properties(),
-                "cloudEvents:subjectid",
-                Subjects.id(subject).toString());
+        String subject = event.getSubject();
+        boolean isFromWarren =
+                ("/" + properties.getAppId()).equals(event.getSource().getPath());
+        if (subject != null && !isFromWarren && event.getExtension("subjectid") == null) {
+            properties = Headers.with(
+                    properties, "cloudEvents:subjectid", Subjects.id(subject).toString());
+        }
         return new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body());
     }
 

@@ -49,13 +49,13 @@ final class GuardedExecution {
     void run(Task next, Backlog backlog, ConnectionBudget.Share connections, Consumer<Task> starting) {
         try (Guard.Permit permit = guard.tryReserve()) {
             if (permit != null) {
-                boolean isRandomProbe = permit.isProbe() && probes.nextProbe();
+                boolean isOldest = permit.isProbe() && probes.nextProbe();
                 Task task = permit.isProbe() ? backlog.exchange(next, probes) : next;
                 starting.accept(task);
                 run(task, permit, connections);
                 backlog.finish(task);
-                // After a random probe, the most promising of these tasks has not been tried yet.
-                if (permit.isFailedProbe() && !isRandomProbe) {
+                // After the oldest, the most promising of these tasks has not been tried yet.
+                if (permit.isFailedProbe() && !isOldest) {
                     makeRoomForOtherProbes(backlog);
                 }
                 return;

@@ -4,38 +4,35 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Ranks the waiting tasks as probes of an open circuit breaker, the most promising last. Bad messages tend to be
- * published together, so the best probe is the one that was published farthest from any that has failed. Every third
- * probe is chosen at random instead, because bad messages that keep arriving would always be the farthest. Thread-safe.
+ * published together, so the best probe is the one that was published farthest from any that has failed. Every second
+ * probe is the oldest instead, because bad messages that keep arriving would always be the farthest. Thread-safe.
  */
 final class ProbeOrder implements Comparator<Task> {
 
     private static final int MOST_REMEMBERED = 10_000;
 
-    private static final int RANDOM_EVERY = 3;
-
     /** When the failed messages were published, in epoch seconds and their fraction. */
     private final NavigableSet<Double> failed = new TreeSet<>();
 
     private final Comparator<Task> order;
-    private int probes;
+    private volatile boolean takesOldest = true;
 
     ProbeOrder(Predicate<Task> hasFailed) {
         order = Comparator.comparing((Task task) -> !hasFailed.test(task))
                 .thenComparingDouble(this::promise)
-                .thenComparingLong(Task::number);
+                .thenComparingLong(task -> takesOldest ? -task.number() : task.number());
     }
 
-    /** Begins to rank the tasks for the next probe, and returns whether that is chosen at random. */
+    /** Begins to rank the tasks for the next probe, and returns whether that is the oldest one. */
     synchronized boolean nextProbe() {
-        probes = (probes + 1) % RANDOM_EVERY;
-        return probes == 0;
+        takesOldest = !takesOldest;
+        return takesOldest;
     }
 
     synchronized void failed(Task task) {
@@ -51,8 +48,7 @@ final class ProbeOrder implements Comparator<Task> {
     }
 
     private synchronized double promise(Task task) {
-        // Seeded by the task, so that it has one rank in all comparisons.
-        return probes == 0 ? new SplittableRandom(task.inboxId().hashCode()).nextDouble() : distance(task);
+        return takesOldest ? -published(task) : distance(task);
     }
 
     private double distance(Task task) {
