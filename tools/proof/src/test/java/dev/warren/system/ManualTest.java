@@ -24,10 +24,7 @@ class ManualTest {
     private static final Path PROJECT = Path.of("../..");
     private static final String INDEX = "docs/README.md";
     private static final Set<String> GENERATED = Set.of(
-            "docs/reference/commands.md",
-            "docs/reference/configuration.md",
-            "docs/reference/error-codes.md",
-            "docs/reference/library-configuration.md");
+            "docs/reference/commands.md", "docs/reference/configuration.md", "docs/reference/library-configuration.md");
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CELL_LENGTH = 140;
 

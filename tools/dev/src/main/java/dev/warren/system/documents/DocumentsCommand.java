@@ -14,15 +14,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "documents",
         description = "Regenerate the files that are derived from the code: the OpenAPI and AsyncAPI"
-                + " documents, the Protobuf files, the references of commands, settings and error codes, and the"
-                + " per-service entries in the deployment files.")
+                + " documents, the Protobuf files, the references of commands and settings, Spring's IDE metadata,"
+                + " the broker definitions, and the per-service entries in the deployment files.")
 public final class DocumentsCommand implements Callable<Integer> {
 
     static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
     static final Path ASYNCAPI = Path.of("events-schema/src/main/resources/asyncapi.yaml");
     static final Path CONFIGURATION = Path.of("docs/reference/configuration.md");
     static final Path LIBRARY_CONFIGURATION = Path.of("docs/reference/library-configuration.md");
-    static final Path CODES = Path.of("docs/reference/error-codes.md");
     static final Path HINTS = Path.of("library/core/src/main/resources/META-INF/spring-configuration-metadata.json");
 
     @Spec
@@ -42,7 +41,6 @@ public final class DocumentsCommand implements Callable<Integer> {
         Files.writeString(project.resolve(CONFIGURATION), Configuration.text());
         Files.writeString(project.resolve(LIBRARY_CONFIGURATION), LibraryConfiguration.text(project));
         Files.writeString(project.resolve(HINTS), LibraryConfiguration.hints());
-        Files.writeString(project.resolve(CODES), CodesPage.text(project));
         for (var file : Deployment.texts(project).entrySet()) {
             Path path = project.resolve(file.getKey());
             Files.createDirectories(path.getParent());

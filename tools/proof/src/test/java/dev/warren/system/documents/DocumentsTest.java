@@ -43,25 +43,17 @@ class DocumentsTest {
     }
 
     @Test
-    void the_list_of_error_codes_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.CODES, CodesPage.text(PROJECT));
-    }
+    void the_page_of_error_codes_has_exactly_the_codes_of_the_source() throws Exception {
+        String page = Files.readString(PROJECT.resolve("docs/reference/error-codes.md"));
+        // A code counts as listed in the first cell of a row, or in a sentence that begins a line with codes.
+        String lists = String.join(" ", found("(?m)^(\\| `[^|]+|`\\w+`, .*)", page));
+        Set<String> listed = found("`([A-Z_0-9]+)`", lists);
+        Set<String> reported = ErrorCodes.inSource();
 
-    /** Searches the text of the source, so that it notices a way to report a code that the scanner does not know. */
-    @Test
-    void every_code_with_a_message_is_listed_and_every_listed_code_exists() throws IOException {
-        var reported = Pattern.compile("\"\\s*([A-Z]+(?:_[A-Z]+)+)(?:: |\",\\s*\\(?\"[A-Za-z%][^\"]* )");
-        var listed = found("(?m)^\\| `([A-Z_0-9]+)`", Files.readString(PROJECT.resolve(DocumentsCommand.CODES)));
-        var words = found("([A-Z_]{4,}): ", Files.readString(PROJECT.resolve("deploy/docker/refuse-downgrade")));
-        var codes = new TreeSet<>(words);
-        for (Path file : Sources.ofProduct()) {
-            String source = Files.readString(file);
-            reported.matcher(source).results().forEach(it -> codes.add(it.group(1)));
-            words.addAll(found("([A-Z][A-Z_0-9]{3,})", source));
-        }
-
-        assertThat(codes).as("codes that CodeScanner must find").isNotEmpty().isSubsetOf(listed);
-        assertThat(listed).as("codes in error-codes-base.md").allMatch(words::contains);
+        assertThat(reported).as("add a row to error-codes.md for each new code").isSubsetOf(listed);
+        assertThat(listed)
+                .as("remove the code from error-codes.md, or add the way it is reported to ErrorCodes")
+                .isSubsetOf(reported);
     }
 
     @Test
