@@ -51,8 +51,11 @@ public final class Sagas {
     private static final int MOST_LISTED = 1_000;
     private static final int LONGEST_TEXT = 1_000;
 
-    private static final String AUDIT =
-            "insert into /*warren.*/warren_saga_audit (saga, key, action, step, actor, note, at) values (?, ?, ?, ?, ?, ?, ?)";
+    /** An erasure has removed the key and the notes from the earlier rows of its instances. */
+    private static final String AUDIT = """
+            insert into /*warren.*/warren_saga_audit (saga, key, action, step, actor, note, at)
+            select saga, case when erased then '' else key end, ?, ?, ?, case when not erased then ? end, ?
+            from /*warren.*/warren_sagas where saga = ? and key = ?""";
 
     private record Parts(
             SagaTransactions transactions,
@@ -185,7 +188,7 @@ public final class Sagas {
                             .formatted(action, key.saga(), stored.status()));
                 }
                 Instant now = queries().clock().instant();
-                return Sql.update(transaction, AUDIT, key.saga(), key.key(), action, step, actor, note, now);
+                return Sql.update(transaction, AUDIT, action, step, actor, note, now, key.saga(), key.key());
             });
         } catch (NonRetryableException e) {
             throw new IllegalStateException(e.getMessage(), e);

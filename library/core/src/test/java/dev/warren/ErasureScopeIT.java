@@ -9,12 +9,16 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.deadletters.DeadLetter;
+import dev.warren.messaging.deadletters.Edit;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.saga.SagaDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -101,12 +105,7 @@ class ErasureScopeIT {
     void a_foreign_cloud_event_is_erased_by_its_subject(String type, String guest) throws Exception {
         try (var ward = new Workshop();
                 var clinic = connect(ward)) {
-            ward.start(ward.service()
-                    .publishes(GuestErased.class)
-                    .erasesSubjectOn(GuestErased.class, Referred.class)
-                    .on(Referred.class, (it, transaction) -> {
-                        throw new NonRetryableException("no bed");
-                    }));
+            ward.start(refusingReferrals(ward));
             refer(clinic.createChannel(), type, guest, "6");
             ward.awaitDeadLetters(2);
 
@@ -119,6 +118,64 @@ class ErasureScopeIT {
         }
     }
 
+    @Test
+    void an_edit_of_a_foreign_subject_decides_whose_erasure_deletes_the_dead_letter() throws Exception {
+        try (var ward = new Workshop();
+                var clinic = connect(ward)) {
+            Warren warren = ward.start(refusingReferrals(ward));
+            refer(clinic.createChannel(), "org.clinic.Referred", "ann");
+            DeadLetter letter = ward.awaitDeadLetters(1).getFirst();
+            byte[] body = new String(letter.body(), StandardCharsets.UTF_8)
+                    .replace("ann", "carl")
+                    .getBytes(StandardCharsets.UTF_8);
+            var edit = new Edit(
+                    letter.version(),
+                    Optional.of(body),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of());
+            warren.deadLetters().edit(letter.id(), edit, "operator");
+
+            ward.publish(new GuestErased("ann"));
+            assertThat(ward.texts("select message_id from dead_letters")).hasSize(1);
+
+            ward.publish(new GuestErased("carl"));
+            assertThat(ward.texts("select message_id from dead_letters")).isEmpty();
+        }
+    }
+
+    @Test
+    void the_audit_log_keeps_no_later_note_about_an_erased_saga() throws Exception {
+        var waiting = SagaDefinition.of("stay", Stay.class, Stay::number)
+                .erasedWith(Stay::patient)
+                .step("leave", s -> s.completesOn(Noted.class).noTimeout());
+        try (var ward = new Workshop()) {
+            Warren warren = ward.start(ward.service()
+                    .publishes(PatientErased.class)
+                    .erasesSubjectOn(PatientErased.class)
+                    .saga(waiting));
+            warren.transact(it ->
+                    warren.startSaga(it, waiting, new Stay(1, 5)) && warren.startSaga(it, waiting, new Stay(2, 6)));
+            ward.publish(new PatientErased(5));
+
+            warren.sagas().cancel("stay", "1", "Ann has called", "operator");
+            warren.sagas().cancel("stay", "2", "Bob has called", "operator");
+
+            assertThat(ward.texts("select concat(key, ':', note) from warren_saga_audit order by id"))
+                    .containsExactly(":", "2:Bob has called");
+        }
+    }
+
+    private static WarrenBuilder refusingReferrals(Workshop ward) {
+        return ward.service()
+                .publishes(GuestErased.class)
+                .erasesSubjectOn(GuestErased.class, Referred.class)
+                .on(Referred.class, (it, transaction) -> {
+                    throw new NonRetryableException("no bed");
+                });
+    }
+
     private static Connection connect(Workshop ward) throws Exception {
         var factory = new ConnectionFactory();
         factory.setUri(ward.vhost.amqpUri());
@@ -127,6 +184,7 @@ class ErasureScopeIT {
 
     private static void refer(Channel channel, String type, String... guests) throws IOException {
         var structured = new BasicProperties.Builder()
+                .appId("clinic")
                 .contentType("application/cloudevents+json")
                 .build();
         for (String guest : guests) {

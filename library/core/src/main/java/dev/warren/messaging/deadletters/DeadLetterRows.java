@@ -7,6 +7,7 @@ import dev.warren.messaging.database.Guests;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
+import dev.warren.messaging.erasure.ForeignSubjects;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.Connection;
@@ -231,7 +232,7 @@ final class DeadLetterRows {
                     select from /*warren.*/dead_letters other where other.message_id = ? and other.body_hash = ? and other.id <> ?)""",
                 messageId,
                 edit.type().orElse(letter.type()),
-                stored(letter, edit.of(letter), body),
+                stored(letter, ForeignSubjects.identified(edit.of(letter), body), body),
                 body,
                 hash,
                 letter.id(),

@@ -17,7 +17,8 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * Changes to a dead letter, for {@link DeadLetters#edit}. An empty value leaves that part unchanged.
+ * Changes to a dead letter, for {@link DeadLetters#edit}. An empty value leaves that part unchanged. Leave the id and
+ * the type of an aliased CloudEvent empty, because they would overwrite the publisher's own.
  *
  * @param version the {@link DeadLetter#version()} that the changes are based on
  * @param body the complete new body

@@ -5,13 +5,9 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.encoding.Encodings;
-import dev.warren.messaging.events.EventMessages;
-import dev.warren.messaging.events.Subjects;
-import io.cloudevents.CloudEvent;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,9 +38,6 @@ public record Erasures(Privacy privacy) {
             on conflict do nothing""";
 
     private static final int ROWS_AT_ONCE = 16;
-
-    /** AMQP's limit for the property, in bytes. */
-    private static final int LONGEST_TYPE = 255;
 
     /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
     private static final String LETTERS = """
@@ -149,29 +142,8 @@ public record Erasures(Privacy privacy) {
 
     /** Returns a message in a form in which an erasure finds its ids. */
     public static Delivery searchable(Delivery delivery) {
-        return withPlainIds(withTypeAndSubjectId(delivery));
-    }
-
-    /** Adds what Warren sends with its own CloudEvents: the type as a property, and the UUID of a subject that is a text. */
-    private static Delivery withTypeAndSubjectId(Delivery delivery) {
-        var properties = delivery.properties();
-        CloudEvent event;
-        try {
-            event = EventMessages.event(properties, delivery.body());
-        } catch (RuntimeException noCloudEvent) {
-            return delivery;
-        }
-        if (properties.getType() == null && event.getType().getBytes(StandardCharsets.UTF_8).length <= LONGEST_TYPE) {
-            properties = properties.builder().type(event.getType()).build();
-        }
-        String subject = event.getSubject();
-        boolean isFromWarren =
-                ("/" + properties.getAppId()).equals(event.getSource().getPath());
-        if (subject != null && !isFromWarren && event.getExtension("subjectid") == null) {
-            properties = Headers.with(
-                    properties, "cloudEvents:subjectid", Subjects.id(subject).toString());
-        }
-        return new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body());
+        var properties = ForeignSubjects.identified(delivery.properties(), delivery.body());
+        return withPlainIds(new Delivery(delivery.channel(), delivery.envelope(), properties, delivery.body()));
     }
 
     /** Converts a body to JSON if its encoding hides an id, as CBOR's strings in chunks do. */
