@@ -80,6 +80,8 @@ services:
     environment:
       RABBITMQ_DEFAULT_USER: topology
       RABBITMQ_DEFAULT_VHOST: warren
+      # The broker shares its cores, and at low rates one Erlang scheduler is cheaper than waking a second.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: +stbt u +swt very_high
     ports:
       - 127.0.0.1:5672:5672
       - 127.0.0.1:15672:15672

@@ -25,6 +25,12 @@ record RabbitNodeFiles(Path folder) {
 
     private static final String PRELOAD = "preload.erl";
 
+    /**
+     * The node shares its cores with other programs, and at low rates one scheduler is cheaper than waking a second.
+     * {@code compose.yaml} has the same flags.
+     */
+    private static final String SCHEDULERS = "+stbt u +swt very_high";
+
     Path log() {
         return folder.resolve("logs/broker.log");
     }
@@ -112,7 +118,7 @@ record RabbitNodeFiles(Path folder) {
                 "PATH", installation.searchPath(),
                 "RABBITMQ_NODENAME", state.name(),
                 "RABBITMQ_DIST_PORT", Integer.toString(state.distributionPort()),
-                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1}",
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", SCHEDULERS + " -kernel inet_dist_use_interface {127,0,0,1}",
                 "ERL_EPMD_PORT", Integer.toString(state.portMapperPort()),
                 "ERL_EPMD_ADDRESS", "127.0.0.1"));
         Map<String, Path> files = Map.of(

@@ -107,6 +107,8 @@ public final class ServiceProcess implements AutoCloseable {
                     "STILL_RUNNING", name + " is already running as process " + pid() + "; stop or kill it first");
         }
         var flags = new ArrayList<>(Jvm.SHORT_LIVED);
+        // A test ends before the launcher's early compilation pays off.
+        flags.add("-XX:CompileThresholdScaling=2");
         flags.add("-XX:ErrorFile=" + log + ".crash");
         flags.add("-Xlog:cds+dynamic=info:file=\"%s\"::filecount=0".formatted(cdsLog()));
         flags.addAll(Jvm.place());
