@@ -47,7 +47,7 @@ spec:
                 name: settings
             - secretRef:
                 name: tokens
-          # The heap can use 60% of the memory limit. The rest of the JVM needs about 190 MB.
+          # The heap can use 60% of the memory limit. The rest of the JVM needs about 210 MB.
           resources: &resources
             requests:
               cpu: 250m
