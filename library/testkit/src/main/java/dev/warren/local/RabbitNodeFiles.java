@@ -25,10 +25,7 @@ record RabbitNodeFiles(Path folder) {
 
     private static final String PRELOAD = "preload.erl";
 
-    /**
-     * The node shares its cores with other programs, and at low rates one scheduler is cheaper than waking a second.
-     * {@code compose.yaml} has the same flags.
-     */
+    /** The node shares its cores with other programs, and at low rates one scheduler is cheaper than waking a second. */
     private static final String SCHEDULERS = "+stbt u +swt very_high";
 
     Path log() {
