@@ -42,7 +42,7 @@ public record ListenerTransaction(
                 Optional.empty(), Connection.TRANSACTION_NONE, false, failure -> false, flush, failure -> Signal.RETRY);
     }
 
-    /** Returns the error for a listener with queues that has no transaction of its own, but would get Warren's. */
+    /** Returns the error for a listener with queues that neither declares nor declines a transaction. */
     public static IllegalArgumentException notChosen() {
         return new IllegalArgumentException("""
                 it has queues, so it must choose whether its calls share one transaction. Set transactional = false \
