@@ -23,7 +23,7 @@ x-service: &service
     interval: 5s
     timeout: 3s
     retries: 30
-  stop_grace_period: 30s
+  stop_grace_period: 45s
 
 # A second instance publishes no port. It is reached through a gateway or, for order-service, the load balancer.
 x-second: &second
