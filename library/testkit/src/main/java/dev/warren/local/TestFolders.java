@@ -12,16 +12,18 @@ import org.slf4j.LoggerFactory;
 /** Temporary folders of test JVMs. What a JVM that was killed has left behind is stopped and deleted by the next one. */
 final class TestFolders {
     private static final Logger LOG = LoggerFactory.getLogger(TestFolders.class);
-    private static final Path PARENT =
-            Path.of(System.getProperty("java.io.tmpdir"), "warren-tests-" + System.getProperty("user.name"));
+    private static final String NAME = "warren-tests-" + System.getProperty("user.name");
+    private static final String TEMPORARY = System.getProperty("java.io.tmpdir");
+    private static final Path PARENT = Path.of(System.getenv().getOrDefault("WARREN_TEST_DATA", TEMPORARY), NAME);
+
     /** The dot makes it the last file to be deleted: what a killed JVM has deleted by half is still known as abandoned. */
     private static final String OWNER = ".owner.json";
 
     private TestFolders() {}
 
-    /** PostgreSQL's programs are unpacked once for all test JVMs of this user. */
+    /** PostgreSQL's programs are unpacked once for each user, apart from the data, whose file system may be noexec. */
     static Path postgresPrograms() {
-        return PARENT.resolve("programs");
+        return Path.of(TEMPORARY, NAME, "programs");
     }
 
     /** A new empty folder that belongs to this JVM. */
