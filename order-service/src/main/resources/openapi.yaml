@@ -2207,7 +2207,7 @@ paths:
   /schemas/{type}:
     get:
       summary: Returns the JSON Schema (2020-12) of one event type.
-      description: Returns the JSON Schema (2020-12) of one event type. A released schema never changes.
+      description: Returns the JSON Schema (2020-12) of one event type. It can only gain optional fields.
       operationId: schema
       parameters:
         - name: type

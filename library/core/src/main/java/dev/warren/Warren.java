@@ -176,7 +176,7 @@ public final class Warren implements AutoCloseable {
      * started yet is cancelled when it starts. Commit soon, because the service's sagas wait for the instance's lock.
      *
      * @param reason passed to {@link SagaDefinition#onFailure}; 1 to 1,000 characters
-     * @return false if the instance has already completed, failed or been cancelled
+     * @return false if the instance has already completed, failed, been cancelled or sent its pivot
      */
     public boolean cancelSaga(Connection transaction, SagaDefinition<?> saga, Object key, String reason)
             throws SQLException {
@@ -263,8 +263,9 @@ public final class Warren implements AutoCloseable {
 
     /**
      * Schedules an event as part of the caller's transaction. The event waits in the outbox, so it survives restarts,
-     * and any running instance of the service publishes it within a second or two after it is due. Scheduled events are
-     * not ordered. Blocking and exceptions are the same as for {@link #publish(Connection, Object)}.
+     * and any running instance of the service publishes it within two seconds after it is due, or five if the service is
+     * idle. Scheduled events are not ordered. Blocking and exceptions are the same as for
+     * {@link #publish(Connection, Object)}.
      *
      * @return the id to pass to {@link #cancel}
      */

@@ -407,9 +407,8 @@ public final class WarrenBuilder {
 
     /**
      * Makes a new service consume past events. On its first start, the service handles the events in the journal (a
-     * RabbitMQ stream that keeps at most a week and at most 5 GB of published events, whichever limit is reached first)
-     * and then continues with its queue. By default, a service receives only the events that are published after its
-     * queue was bound.
+     * RabbitMQ stream that keeps recently published events) and then continues with its queue. By default, a service
+     * receives only the events that are published after its queue was bound.
      */
     public WarrenBuilder catchesUp() {
         service.catchesUp = true;

@@ -17,7 +17,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-// manual:begin
 /** Accepts orders and packs each of them once. */
 @RestController
 public class Orders implements WarrenCustomizer {
@@ -30,6 +29,7 @@ public class Orders implements WarrenCustomizer {
         this.warren = warren;
     }
 
+    // manual:begin
     /** The order and its event are committed together, or neither is. */
     @Transactional
     @PostMapping("/orders")
@@ -48,6 +48,7 @@ public class Orders implements WarrenCustomizer {
             throw new IllegalStateException("no " + placed.item() + " on the shelf");
         }
     }
+    // manual:end
 
     @Override
     public void customize(WarrenBuilder service) {
@@ -67,4 +68,3 @@ public class Orders implements WarrenCustomizer {
         return database.queryForList("select order_id from parcels", UUID.class);
     }
 }
-// manual:end

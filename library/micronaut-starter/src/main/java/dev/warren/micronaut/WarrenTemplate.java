@@ -62,7 +62,8 @@ public final class WarrenTemplate {
 
     /**
      * Schedules an event as part of the current transaction. The event waits in the outbox, and any running instance
-     * publishes it within a second or two after it is due. Exceptions are the same as for {@link #publish(Object)}.
+     * publishes it within two seconds after it is due, or five if the service is idle.
+     * Exceptions are the same as for {@link #publish(Object)}.
      *
      * @return the id to pass to {@link #cancel}
      */

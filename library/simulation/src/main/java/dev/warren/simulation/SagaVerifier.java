@@ -182,7 +182,7 @@ public final class SagaVerifier<T> {
 
     /**
      * Sets how many steps of one run may time out, throw, fail to compensate or need an operator. The others succeed or
-     * refuse, in any order. The default is all steps of a saga with up to three, and 2 for a longer saga.
+     * refuse, in any order. The default is all steps of a saga with up to three and no list, and otherwise 2.
      */
     public SagaVerifier<T> faultySteps(int most) {
         faultySteps = requireAtLeast(1, most, "faultySteps");

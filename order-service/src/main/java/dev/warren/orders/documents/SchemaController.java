@@ -65,7 +65,7 @@ final class SchemaController {
         return Page.all(all);
     }
 
-    /** Returns the JSON Schema (2020-12) of one event type. A released schema never changes. */
+    /** Returns the JSON Schema (2020-12) of one event type. It can only gain optional fields. */
     @Get(value = "/{type}", produces = JSON_SCHEMA)
     @ApiResponse(
             responseCode = "200",

@@ -67,7 +67,7 @@ public final class MessageMeters {
         return Counter.builder(name).description(description).register(registry);
     }
 
-    /** Records the time from an event's publication to the commit of its effect. */
+    /** Records the time from an event's occurrence to the commit of its effect. */
     public void time(Heard event, Instant committed) {
         Timer timer = criticalTimes.get(event.type());
         if (timer != null && event.at() != null) {

@@ -14,7 +14,6 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 // spotless:off
-// manual:begin
 @Service
 class Trips {
     record Trip(UUID id, long cents, String room) {}
@@ -32,6 +31,7 @@ class Trips {
             .onSuccess(TripBooked.class, t -> new TripBooked(t.id(), t.room()))
             .onFailure(TripCancelled.class, (t, reason) -> new TripCancelled(t.id(), reason));
 
+    // manual:begin
     @Bean static SagaDefinition<Trip> trip() { return TRIP; }
     @Bean static EffectHandler charge(Payments payments) { return CHARGE.handledBy(payments::charge); }
     @Bean static EffectHandler refund(Payments payments) { return REFUND.handledBy(payments::refund); }
@@ -39,6 +39,6 @@ class Trips {
     @Autowired WarrenTemplate warren;
 
     @Transactional public void book(Trip trip) { warren.startSaga(TRIP, trip); }
+    // manual:end
 }
-// manual:end
 // spotless:on
