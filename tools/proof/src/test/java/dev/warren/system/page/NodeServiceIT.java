@@ -14,7 +14,6 @@ import dev.warren.system.rig.Guest;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.topology.DescribedService;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,29 +23,23 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A service and a caller in Node.js, copied out of the manual. */
+/** A service and a caller in Node.js. */
 @OnThePage
 @Tag("slow")
 class NodeServiceIT {
 
     private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(60));
-
-    @TempDir
-    Path folder;
+    private static final Path EXAMPLE = Path.of("../../examples/node-requests");
 
     private final List<Process> instances = new ArrayList<>();
     private Map<String, String> environment;
 
     @Test
     void it_registers_consumes_answers_gets_its_share_of_calls_is_on_the_page_and_leaves(Rig system) throws Exception {
-        copy("shop/registry.md", "yaml", "service.yml");
-        copy("shop/registry.md", "js", "stock.js");
-        copy("library/requests.md", "js", "ask.js");
         var door = system.service("order-service");
         Edge users = system.edge("user-service");
-        try (var guest = Guest.on(system, DescribedService.in(folder).participant())) {
+        try (var guest = Guest.on(system, DescribedService.in(EXAMPLE).participant())) {
             environment = Map.of(
                     "NODE_PATH",
                     NodePrograms.file("").toString(),
@@ -88,18 +81,10 @@ class NodeServiceIT {
         }
     }
 
-    private void copy(String page, String language, String file) throws IOException {
-        Files.writeString(
-                folder.resolve(file),
-                Files.readString(Path.of("../../docs", page))
-                        .split("```" + language + "\n")[1]
-                        .split("```")[0]);
-    }
-
     private int start() throws IOException {
         int port = Ports.anyFree();
         var program = new ProcessBuilder("node", "stock.js")
-                .directory(folder.toFile())
+                .directory(EXAMPLE.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         program.environment().putAll(environment);
         program.environment().put("MICRONAUT_SERVER_PORT", "" + port);
@@ -108,7 +93,7 @@ class NodeServiceIT {
     }
 
     private String ask(String type, String question) {
-        return new Command(List.of("node", folder.resolve("ask.js").toString(), type, question), environment)
+        return new Command(List.of("node", EXAMPLE.resolve("ask.js").toString(), type, question), environment)
                 .run()
                 .tail();
     }

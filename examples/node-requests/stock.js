@@ -1,0 +1,36 @@
+const { BROKER_URI, MICRONAUT_SERVER_HOST, MICRONAUT_SERVER_PORT, TOKEN, EDGE = 'http://127.0.0.1:8080' } = process.env
+const port = Number(MICRONAUT_SERVER_PORT)
+const ordered = new Map() // a real service stores this, together with each message's id
+
+async function registry(method, path, body) {
+  const headers = { 'Content-Type': 'application/json', ...(TOKEN && { Authorization: `Bearer ${TOKEN}` }) }
+  const answer = await fetch(`${EDGE}/registry/stock${path}`, { method, headers, body: JSON.stringify(body) })
+  if (!answer.ok) throw new Error(await answer.text())
+  return body && answer.json()
+}
+
+require('amqplib').connect(BROKER_URI).then(async (broker) => {
+  const channel = await broker.createChannel()
+  await channel.prefetch(100)
+  await channel.consume('stock.events', (event) => {
+    for (const { sku, quantity } of JSON.parse(event.content).items) ordered.set(sku, (ordered.get(sku) ?? 0) + quantity)
+    channel.ack(event)
+  })
+  await channel.consume('stock.requests', ({ content, properties: { replyTo, correlationId } }) => {
+    const reply = (status, contentType, body) =>
+      channel.publish('replies', replyTo, Buffer.from(JSON.stringify(body)), { correlationId, contentType, headers: { status } })
+    try {
+      reply('OK', 'application/json', { ordered: ordered.get(JSON.parse(content).sku) ?? 0 })
+    } catch {
+      reply('BAD_REQUEST', 'application/problem+json', { status: 400, code: 'BAD_REQUEST', detail: 'send {"sku": "…"}' })
+    }
+  }, { noAck: true })
+
+  let lease
+  const renew = () => registry('PUT', '', { port, version: '1.0.0', consumes: ['order.placed.v2'], answers: ['stock.count.v1'] })
+    .then((granted) => lease = granted, (problem) => console.error(`not registered: ${problem.message}`))
+  require('http').createServer((request, response) => response.end(JSON.stringify({ port, ordered: Object.fromEntries(ordered) })))
+    .listen(port, MICRONAUT_SERVER_HOST, renew)
+  setInterval(renew, 5000)
+  process.on('SIGTERM', () => registry('DELETE', `/${lease?.id}`).finally(() => process.exit()))
+})
