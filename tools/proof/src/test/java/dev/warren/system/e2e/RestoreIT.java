@@ -133,7 +133,9 @@ class RestoreIT {
 
         // Without the statement of step 4, the lost orders wait for an operator and are not charged.
         for (String service : List.of("user-service", "payment-service")) {
-            assertThat(rig.edge(service).text("/health")).contains("RESTORED: ");
+            // If the backup has the latest marker, only the comparison with the journal finds the gap, after 30 s.
+            await().untilAsserted(
+                            () -> assertThat(rig.edge(service).text("/health")).contains("RESTORED: "));
             assertThat(ask(service, "select gap_approved_by from warren_markers"))
                     .containsOnlyNulls();
         }
