@@ -14,6 +14,8 @@
 
     <properties>
         <module.name>dev.warren.messaging</module.name>
+        <!-- No other module can run beside this one, and many of its tests wait for a timeout. -->
+        <test.threads>5</test.threads>
     </properties>
 
     <dependencies>

@@ -48,7 +48,8 @@ class NewCommandTest {
 
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", taken)).hasMessageContaining("is not empty");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "cobol", folder.resolve("new")))
-                .hasMessageContaining("micronaut, node, node-requests, plain-java, python, saga, spring-boot but was cobol");
+                .hasMessageContaining(
+                        "micronaut, node, node-requests, plain-java, python, saga, spring-boot but was cobol");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", folder.resolve("My Service")))
                 .hasMessageContaining("but was My Service");
         assertThat(folder).isDirectoryContaining(path -> path.endsWith("taken"));

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.warren.local.Folders;
 import dev.warren.local.Ports;
+import dev.warren.local.PrivateFile;
 import dev.warren.local.RabbitInstallation;
+import dev.warren.local.TestDatabase;
 import dev.warren.system.launcher.Service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +29,10 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
                     Service.ALL.stream().map(Service::label))
             .toList();
 
+    /** The services start once and handle a few orders, so C2, early compilation and a CDS archive only cost time. */
+    private static final String SHORT_LIVED =
+            "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2 -XX:-AutoCreateSharedArchive";
+
     private final Path folder = Path.of(System.getProperty("java.io.tmpdir"), "warren-project-" + UUID.randomUUID());
 
     @Override
@@ -41,6 +47,8 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
                     folder.resolve(entry),
                     Path.of("../..", entry).toAbsolutePath().normalize());
         }
+        PrivateFile.createFolders(folder.resolve(".warren"));
+        Files.createSymbolicLink(folder.resolve(".warren/programs"), Files.createDirectories(TestDatabase.programs()));
     }
 
     @Override
@@ -62,6 +70,9 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
 
     String warren(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = Script.warren(folder, arguments);
+        if (arguments[0].equals("up")) {
+            builder.environment().put("_JAVA_OPTIONS", SHORT_LIVED);
+        }
         builder.environment().putAll(environment);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -47,6 +47,8 @@ class ReleaseIT {
     static void build_a_release_with_a_new_key() throws IOException {
         TestTool.GPG.orLeaveOut();
         Files.createDirectory(folder.resolve("keys"));
+        // By default, the agent hashes the passphrase for a third of a second for each signature.
+        Files.writeString(folder.resolve("keys/gpg-agent.conf"), "s2k-count 65536\n");
         succeed("gpg", "--batch", "--passphrase", PASSPHRASE, "--quick-generate-key", KEY, "ed25519", "sign");
         succeed(
                 PROJECT + "/warren",
