@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-// manual:begin
 /** Accepts orders and packs each of them once. */
 public final class Shop {
 
+    // manual:begin
     private final DataSource database;
     final Warren warren;
 
@@ -44,6 +44,7 @@ public final class Shop {
             throw new IllegalStateException("no " + placed.item() + " on the shelf");
         }
     }
+    // manual:end
 
     /** Restocks an item and returns the number of dead letters that are redriven. */
     public long restock(String item) throws SQLException {
@@ -56,4 +57,3 @@ public final class Shop {
         return Sql.select(database, "select order_id from parcels", row -> row.id("order_id"));
     }
 }
-// manual:end

@@ -1,10 +1,11 @@
 do $$
 declare
-    size constant bigint := 10000;
+    low bigint := (select min(id) from parcels);
     newest constant bigint := (select max(id) from parcels);
 begin
-    for low in 1..newest by size loop
-        update parcels set label = 'parcel ' || id where id between low and low + size - 1 and label is null;
+    while low <= newest loop
+        update parcels set label = 'parcel ' || id where id between low and low + 9999 and label is null;
         commit;
+        low := (select min(id) from parcels where id > low + 9999);
     end loop;
 end $$;

@@ -67,7 +67,8 @@ final class SagaMeters {
         } else if (saga.status() == SagaStatus.PARKED) {
             log.error(
                     "An instance of saga {} is parked in step {} and needs an operator. Fix the cause, then retry the"
-                            + " step, or do it by other means and skip it: {}",
+                            + " step. If it was done by other means, skip it, and if it was undone, mark it as"
+                            + " compensated: {}",
                     saga.key().saga(),
                     saga.step(),
                     saga.state() instanceof SagaState<?> state
