@@ -56,8 +56,8 @@ public record MessagingConfiguration(
         List<String> versions,
 
         @Setting(
-                meaning = "Optional URI of the RabbitMQ management API, used to detect missing bindings; for "
-                        + "a cluster, list the URI of each node")
+                meaning = "Optional URI of the RabbitMQ management API, used to check bindings, policies and "
+                        + "limits; for a cluster, list the URI of each node")
         List<URI> managementUri,
 
         OutboxConfiguration outbox,
@@ -237,7 +237,7 @@ public record MessagingConfiguration(
     public record MigrationsConfiguration(
             @Setting(
                     meaning = "Database role that owns the tables and runs the migrations; by default, the "
-                            + "role of `datasources.default` runs them")
+                            + "data source's role runs them")
             @Nullable
             String username,
 
