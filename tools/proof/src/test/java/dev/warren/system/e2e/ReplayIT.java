@@ -53,6 +53,7 @@ class ReplayIT {
     void everything_told_twice_to_everybody_changes_no_balance_captures_nothing_and_mails_nothing() throws Exception {
         Audit.of(system, load.place(ORDERS, 32));
         Snapshot before = Snapshot.of(system);
+        String marker = Snapshot.marker(system, "order-service");
         for (int time = 1; time <= 2; time++) {
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (var told : threads.invokeAll(SystemTopology.PARTICIPANTS.stream()
@@ -62,7 +63,11 @@ class ReplayIT {
                 }
             }
         }
-        assertThat(Snapshot.of(system)).isEqualTo(before);
+        // Otherwise chance would decide whether the periodic exchange of markers falls between the snapshots.
+        await().until(() -> !Snapshot.marker(system, "order-service").equals(marker));
+        Snapshot after = Snapshot.of(system);
+
+        assertThat(after.differencesFrom(before)).isEmpty();
     }
 
     private Void tellHistory(Participant participant) throws Exception {

@@ -6,8 +6,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Every row of every table of a rig's services, as one digest a table, and how many mails were sent.
@@ -19,11 +21,16 @@ record Snapshot(Map<String, String> tables, long mails) {
     /** What changes by itself while nothing happens. */
     private static final Set<String> RESTLESS = Set.of("publishing", "outbox");
 
+    /** The columns that each service rewrites whenever it exchanges its markers. Those of a gap are compared. */
+    private static final Map<String, String> PERIODIC_COLUMNS = Map.of(
+            "warren_markers", "written, confirmed, checked_at, complete_until", "warren_subscriptions", "seen_at");
+
     private static final String TABLES =
             "select table_name from information_schema.tables where table_schema = 'public' and table_type = 'BASE TABLE'";
 
-    private static final String DIGEST =
-            "select count(*) || ' rows, ' || coalesce(md5(string_agg(t::text, ';' order by t::text)), '-') from \"%s\" t";
+    private static final String DIGEST = """
+            select count(*) || ' rows, ' || coalesce(md5(string_agg(content, ';' order by content)), '-')
+            from (select (to_jsonb(t) - '{%s}'::text[])::text as content from "%s" t) as contents""";
 
     static Snapshot of(Rig system) throws SQLException {
         var tables = new TreeMap<String, String>();
@@ -31,14 +38,37 @@ record Snapshot(Map<String, String> tables, long mails) {
             try (Connection database = system.database().connect(service)) {
                 for (String table : texts(database, TABLES)) {
                     if (!RESTLESS.contains(table)) {
+                        String digest = DIGEST.formatted(PERIODIC_COLUMNS.getOrDefault(table, ""), table);
                         tables.put(
-                                service + "." + table,
-                                texts(database, DIGEST.formatted(table)).getFirst());
+                                service + "." + table, texts(database, digest).getFirst());
                     }
                 }
             }
         }
         return new Snapshot(tables, system.mails().total());
+    }
+
+    /** Lists only what has changed, because a whole snapshot is too long to read in a test report. */
+    List<String> differencesFrom(Snapshot earlier) {
+        var names = new TreeSet<>(tables.keySet());
+        names.addAll(earlier.tables.keySet());
+        var differences = new ArrayList<String>();
+        for (String name : names) {
+            if (!Objects.equals(earlier.tables.get(name), tables.get(name))) {
+                differences.add("%s: %s -> %s".formatted(name, earlier.tables.get(name), tables.get(name)));
+            }
+        }
+        if (mails != earlier.mails) {
+            differences.add("mails: %s -> %s".formatted(earlier.mails, mails));
+        }
+        return differences;
+    }
+
+    /** Returns the marker that a service has written last. */
+    static String marker(Rig system, String service) throws SQLException {
+        try (Connection database = system.database().connect(service)) {
+            return texts(database, "select written[1] from warren_markers").getFirst();
+        }
     }
 
     private static List<String> texts(Connection database, String sql) throws SQLException {
