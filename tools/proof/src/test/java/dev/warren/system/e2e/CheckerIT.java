@@ -1,6 +1,7 @@
 package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
@@ -71,6 +72,10 @@ class CheckerIT {
             UUID poor = register("Paul", "paul.checked@example.com", "10.00");
             client.place(rich, "1.00", "pm_card_visa");
             rest();
+            // The channel that reads these depths is opened up to five seconds after the start.
+            for (var service : rig.services()) {
+                await().until(() -> !Double.isNaN(service.metric("warren_queue_messages[{].*")));
+            }
             baseline = Usage.of(system);
             client.place(rich, "12.50", "pm_card_visa");
             client.place(rich, "20.00", "pm_card_declined");
@@ -217,6 +222,21 @@ class CheckerIT {
                 .singleElement()
                 .hasToString("I12 binding of order-service.events payment.captured.v1:"
                         + " expected on payment.events but was missing");
+    }
+
+    @Test
+    void a_transaction_that_is_left_open_is_reported() throws SQLException {
+        try (var connection = rig.database().connect("order-service");
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("select 1");
+
+            assertThat(Checker.check(collect()))
+                    .singleElement()
+                    .asString()
+                    .startsWith("I16 ")
+                    .contains("idle transactions of order-service");
+        }
     }
 
     @Test
