@@ -50,14 +50,15 @@ class LaterIT {
 
     @Test
     void what_is_said_for_later_goes_out_then_unless_it_is_taken_back() throws Exception {
-        Instant due = Instant.now().plusSeconds(4);
+        Instant due;
         UUID inAYear;
         try (var library = library().start()) {
+            due = Instant.now().plusSeconds(4);
             publishAt(library, due, "Emma");
             UUID returned = publishAt(library, due, "Persuasion");
-            inAYear = publishAt(library, due.plus(Duration.ofDays(365)), "Ulysses");
             assertThat(cancel(library, returned)).isTrue();
             assertThat(cancel(library, returned)).isFalse();
+            inAYear = publishAt(library, due.plus(Duration.ofDays(365)), "Ulysses");
         }
         // Whoever runs then publishes it.
         try (var library = library().start()) {

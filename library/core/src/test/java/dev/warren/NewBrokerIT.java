@@ -40,7 +40,8 @@ class NewBrokerIT {
 
     private void runOnce(WarrenBuilder service) throws Exception {
         Warren warren = warehouse.start(service);
-        warehouse.awaitExchanges(1);
+        // The first exchange is complete only when the second has begun.
+        warehouse.awaitExchanges(2);
         warren.close();
     }
 
@@ -100,7 +101,7 @@ class NewBrokerIT {
     @Test
     void a_decider_waits_for_an_operator_if_the_setting_says_so_and_a_purged_queue_can_be_compared() throws Exception {
         Warren before = startDecider();
-        warehouse.awaitExchanges(1);
+        warehouse.awaitExchanges(2);
         before.close();
         warehouse.moveToNewBroker();
         warehouse.publish(pallets("early", 2));

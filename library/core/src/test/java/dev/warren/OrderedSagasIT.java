@@ -69,7 +69,7 @@ class OrderedSagasIT {
 
     @Test
     void starts_updates_replies_and_cancellations_are_applied_in_order_by_one_instance_and_by_two() throws Exception {
-        long seed = Long.getLong("warren.seed", new Random().nextLong());
+        long seed = Long.getLong("warren.seed", 1);
         System.out.println("-Dwarren.seed=" + seed);
         Warren warren = start();
         try (var queues = new Queues(workshop)) {

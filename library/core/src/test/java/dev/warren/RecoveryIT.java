@@ -273,6 +273,8 @@ class RecoveryIT {
         Function<DataSource, WarrenBuilder> stock = database -> warehouse
                 .stock()
                 .database(database)
+                // An instance that holds a delivery for 1.5 intervals makes the other one report it as lost.
+                .set("messaging.recovery.interval", Duration.ofSeconds(2))
                 .handler("later", Arrived.class, it -> it.transactional((event, transaction) -> {}))
                 .retries(Moved.class, Retries.times(1_000, Duration.ofSeconds(1)))
                 .on(Moved.class, (it, transaction) -> {

@@ -196,6 +196,7 @@ class SupervisionIT {
         database.setJdbcUrl(arguments[0]);
         database.setUsername(arguments[1]);
         database.setPassword(arguments[2]);
+        var isPublished = new CountDownLatch(1);
         var wasFull = new CountDownLatch(1);
         Warren warren = Warren.service("workshop")
                 .database(database)
@@ -207,6 +208,7 @@ class SupervisionIT {
                         throw new NonRetryableException("bad job");
                     }
                     if (wasFull.getCount() > 0) {
+                        Workshop.pass(isPublished);
                         keepHeapFull(Duration.ofSeconds(6).toNanos());
                         wasFull.countDown();
                     }
@@ -231,6 +233,7 @@ class SupervisionIT {
                 "handlers-0"));
 
         publish(warren, new Job("fills the heap"));
+        isPublished.countDown();
         wasFull.await();
         publish(warren, new Note("plain"));
         publish(warren, new Job("bad"));

@@ -25,7 +25,7 @@ class BulkActionsIT {
                 .mapToObj(n -> new Placed("A-" + n, "HTTP %s for A-%s".formatted(n < 4 ? 503 : 404, n))));
         depot.awaitParked(12);
 
-        assertThat(it.get("dead-letters/groups?limit=2").get("items"))
+        assertThat(it.getIndexed("dead-letters/groups?limit=2").get("items"))
                 .extracting(group ->
                         group.get("count") + " " + group.get("reason").asText().replaceFirst(".*: ", ""))
                 .containsExactly("4 HTTP 503 for …", "3 HTTP 404 for …");
@@ -77,7 +77,7 @@ class BulkActionsIT {
         await().until(() -> depot.count("held_events") == 2);
 
         it.post("dead-letters/discard?reason=lost&group="
-                + it.get("dead-letters/groups").at("/items/0/key").asText());
+                + it.getIndexed("dead-letters/groups").at("/items/0/key").asText());
 
         assertThat(depot.count("held_events")).isZero();
         await().until(() -> depot.count("inbox") == 2);

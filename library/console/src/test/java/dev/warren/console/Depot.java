@@ -21,6 +21,7 @@ import dev.warren.saga.Effect;
 import dev.warren.saga.SagaDefinition;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -73,6 +74,14 @@ final class Depot implements AutoCloseable {
 
         JsonNode get(String route) throws IOException {
             return accepted(client.get("/api/" + route));
+        }
+
+        /** Repeats a search or a request for groups until its result is complete. */
+        JsonNode getIndexed(String route) {
+            return await().pollDelay(Duration.ZERO)
+                    .until(
+                            () -> get(route),
+                            it -> !it.get("warnings").toString().contains(Page.INDEXING));
         }
 
         JsonNode post(String route) throws IOException {

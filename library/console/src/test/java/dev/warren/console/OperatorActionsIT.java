@@ -75,7 +75,8 @@ class OperatorActionsIT {
 
         assertThat(restored.get("status").asText()).isEqualTo("PARKED");
         assertThat(restored.at("/auditLog/1/note").asText()).startsWith("Restored");
-        assertThat(it.get("dead-letters/groups").at("/items/0/count").asInt()).isOne();
+        assertThat(it.getIndexed("dead-letters/groups").at("/items/0/count").asInt())
+                .isOne();
         assertThat(it.client().post("/api/" + letter + "/restore", "").body()).contains("is PARKED, not DISCARDED");
     }
 

@@ -50,13 +50,13 @@ class SearchIT {
                 .extracting(row ->
                         row.get("kind").asText() + " " + row.get("subject").asText())
                 .containsExactlyInAnyOrder("RETRY 4711", "HELD 4711", "DELAYED 4711"));
-        JsonNode found = it.get("search?q=4711");
+        JsonNode found = it.getIndexed("search?q=4711");
         assertThat(found.get("deadLetters").findValuesAsText("subject"))
                 .containsExactlyInAnyOrder("4711", "4711", "4711", "null");
         assertThat(found.get("sagas").findValuesAsText("key")).containsExactly("4711");
-        assertThat(it.get("search?q=import-4712").get("deadLetters").findValuesAsText("subject"))
+        assertThat(it.getIndexed("search?q=import-4712").get("deadLetters").findValuesAsText("subject"))
                 .containsExactly("4712");
-        assertThat(it.get("search?q=471").findValues("id")).isEmpty();
+        assertThat(it.getIndexed("search?q=471").findValues("id")).isEmpty();
 
         for (JsonNode row : found.get("waiting")) {
             String kind = row.get("kind").asText();
@@ -68,14 +68,17 @@ class SearchIT {
                     .contains(
                             Map.of("RETRY", "the printer is offline", "HELD", "previous event", "DELAYED", "scheduled")
                                     .get(kind));
-            assertThat(it.get("search?q=" + row.get("messageId").asText()).findValues("id"))
+            assertThat(it.getIndexed("search?q=" + row.get("messageId").asText())
+                            .findValues("id"))
                     .contains(row.get("id"));
             assertThat(it.get(kind.equals("HELD") ? "held" : "scheduled?kind=" + kind)
                             .findValuesAsText("subject"))
                     .containsExactlyInAnyOrder("4711", "4712");
         }
         String missing = it.get("held").at("/items/0/event").asText();
-        assertThat(it.get("search?q=" + missing).at("/deadLetters/0/reason").asText())
+        assertThat(it.getIndexed("search?q=" + missing)
+                        .at("/deadLetters/0/reason")
+                        .asText())
                 .contains("unreadable");
     }
 
@@ -87,7 +90,8 @@ class SearchIT {
         depot.execute(
                 "update outbox set said_at = now() - interval '1 hour', claimed_at = now() + interval '100 seconds'");
 
-        assertThat(it.get("search?q=4711").at("/waiting/0/kind").asText()).isEqualTo("UNSENT");
+        assertThat(it.getIndexed("search?q=4711").at("/waiting/0/kind").asText())
+                .isEqualTo("UNSENT");
         assertThat(it.get("scheduled?kind=UNSENT").findValuesAsText("subject")).containsExactly("4711");
         assertThat(it.client()
                         .post("/api/scheduled/%s/cancel".formatted(id), "")
@@ -106,12 +110,12 @@ class SearchIT {
         edit(it, "B-1", "{\"order\": \"B-2\", \"quantity\": 1}");
 
         assertThat(it.get("dead-letters").findValuesAsText("subject")).containsExactlyInAnyOrder("A-1", "B-2");
-        assertThat(it.get("search?q=B-1").get("deadLetters")).isEmpty();
-        assertThat(it.get("search?q=B-2").get("deadLetters")).hasSize(1);
+        assertThat(it.getIndexed("search?q=B-1").get("deadLetters")).isEmpty();
+        assertThat(it.getIndexed("search?q=B-2").get("deadLetters")).hasSize(1);
     }
 
     private static void edit(Depot.Instance it, String order, String body) throws IOException {
-        String id = it.get("search?q=" + order).at("/deadLetters/0/id").asText();
+        String id = it.getIndexed("search?q=" + order).at("/deadLetters/0/id").asText();
         it.post("dead-letters/%s/edit?version=1&body=%s"
                 .formatted(id, URLEncoder.encode(body, StandardCharsets.UTF_8)));
     }

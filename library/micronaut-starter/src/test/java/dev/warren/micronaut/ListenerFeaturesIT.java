@@ -111,6 +111,8 @@ class ListenerFeaturesIT {
     void an_event_whose_effect_was_undone_is_recovered() throws Exception {
         publish(new Features.Isolated("recovered"));
         awaitNotes("recovered", "recovered serializable");
+        // The journal may receive its copy after the listener.
+        warren.warren().awaitIdle(Await.LIMIT);
         features.inTransaction(() -> features.texts("""
                 with undone as (delete from notes where text ^@ 'recovered' returning xmin)
                 delete from inbox where xmin::text in (select xmin::text from undone) returning message_id"""));

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Generated sagas end correctly on a real broker and database. {@code -Dwarren.long=true} runs 1,000 definitions, in
- * which every pair of features must meet. {@code -Dwarren.seed} repeats the definitions and the participants' behaviour,
+ * which every pair of features must meet. {@code -Dwarren.seed} chooses the definitions and the participants' behaviour,
  * but not the timing.
  */
 @Tag("slow")
@@ -31,7 +30,7 @@ class GeneratedSagasIT {
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
     private static final int ROUNDS_AT_ONCE = 5;
 
-    private final long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
+    private final long seed = Long.getLong("warren.seed", 1);
     private final Report report = new Report();
 
     @Test

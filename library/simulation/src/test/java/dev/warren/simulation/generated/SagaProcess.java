@@ -1,16 +1,20 @@
 package dev.warren.simulation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.database.Sql;
 import dev.warren.simulation.generated.Customers.Purchase;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -40,8 +44,8 @@ final class SagaProcess implements AutoCloseable {
     }
 
     /** Starts the instances that no event starts. */
-    void start(List<Purchase> purchases) throws SQLException {
-        warren.transact(transaction -> {
+    void start(List<Purchase> purchases) {
+        transact(transaction -> {
             for (Purchase purchase : purchases) {
                 for (Plan plan : purchase.family().plans) {
                     if (!plan.startsOnEvent()) {
@@ -61,14 +65,25 @@ final class SagaProcess implements AutoCloseable {
                 with.order().apply(purchase.terms().key()));
     }
 
-    void cancel(Purchase purchase) throws SQLException {
+    void cancel(Purchase purchase) {
         for (Plan plan : purchase.family().plans) {
-            warren.transact(it -> warren.cancelSaga(
+            transact(it -> warren.cancelSaga(
                     it,
                     release.define(plan, purchase.family()),
                     purchase.terms().key(),
                     "by the customer"));
         }
+    }
+
+    /** The pool's short timeout is meant for outages, but it also expires while the sagas use all connections. */
+    private void transact(Sql.Work<?> work) {
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .ignoreException(SQLTransientConnectionException.class)
+                .until(() -> {
+                    warren.transact(work);
+                    return true;
+                });
     }
 
     void pause() throws InterruptedException {

@@ -12,6 +12,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The data of a rig's PostgreSQL, all four databases at one time, copied while they work: as {@code pg_basebackup} does, which embedded
@@ -26,11 +28,11 @@ record Backup(Path data, Path copy) {
                 Statement sql = session.createStatement()) {
             var data = Path.of(text(sql, "show data_directory"));
             sql.execute("select pg_backup_start('test', fast => true)");
-            run("cp", "-a", data.toString(), copy.toString());
+            copyWhileRunning(data, copy);
             String label = text(sql, "select labelfile from pg_backup_stop(wait_for_archive => false)");
             Files.writeString(copy.resolve("backup_label"), label);
             // What was written during the copying makes it consistent.
-            run("cp", "-a", data.resolve("pg_wal").toString(), copy.toString());
+            copyWhileRunning(data.resolve("pg_wal"), copy);
             Files.delete(copy.resolve("postmaster.pid"));
             return new Backup(data, copy);
         }
@@ -40,6 +42,14 @@ record Backup(Path data, Path copy) {
     void restore() {
         Folders.delete(data);
         run("cp", "-a", copy.toString(), data.toString());
+    }
+
+    /** Like {@code pg_basebackup}, it skips the files that the server deletes in the meantime. */
+    private static void copyWhileRunning(Path from, Path to) {
+        var outcome = new Command(List.of("cp", "-a", from.toString(), to.toString()), Map.of("LC_ALL", "C")).run();
+        if (!outcome.succeeded()) {
+            assertThat(outcome.lines()).isNotEmpty().allMatch(it -> it.endsWith("No such file or directory"));
+        }
     }
 
     private static String text(Statement sql, String query) throws SQLException {

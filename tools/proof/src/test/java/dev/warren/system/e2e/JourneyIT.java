@@ -73,7 +73,11 @@ class JourneyIT extends Journeys {
             assertThat(known.get("degraded").asBoolean()).isFalse();
             assertThat(known.at("/user/id").asText()).isEqualTo(user);
         });
-        orders.get("/users/019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071/orders").expect(404);
+        // A lookup that misses its deadline is answered with 200, as degraded.
+        await().until(
+                        () -> orders.get("/users/019a0b1c-2d3e-7f40-8a1b-2c3d4e5f6071/orders")
+                                .status(),
+                        it -> it == 404);
         var gone = rig.service("user-service");
         Audit.of(rig, List.of());
         Stops.gracefully(gone);

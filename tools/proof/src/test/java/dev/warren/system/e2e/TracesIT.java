@@ -79,7 +79,6 @@ class TracesIT {
             assertThat(feed.lastId()).isNotNull();
         }
         JsonNode trace = trace(caller);
-        assertThat(trace.get("missing")).isEmpty();
         assertThat(hops(caller)).noneMatch(hop -> hop.startsWith("? >"));
         assertThat(trace.toString()).doesNotContain(NAME, ADDRESS, "Wilhelmina", "acme");
 
@@ -188,12 +187,19 @@ class TracesIT {
                         .isEqualTo(status));
     }
 
-    private static JsonNode trace(SpanContext caller) throws IOException {
-        return system.edge("user-service").get("/traces/" + caller.getTraceId()).expect(200);
+    /** An instance that does not answer within two seconds is listed as missing, so it is asked again. */
+    private static JsonNode trace(SpanContext caller) {
+        return await().pollDelay(Duration.ZERO)
+                .atMost(SOON)
+                .until(
+                        () -> system.edge("user-service")
+                                .get("/traces/" + caller.getTraceId())
+                                .expect(200),
+                        it -> it.get("missing").isEmpty());
     }
 
     /** Each span with its parent; a parent that nobody has recorded is a question mark. */
-    private static List<String> hops(SpanContext caller) throws IOException {
+    private static List<String> hops(SpanContext caller) {
         JsonNode spans = trace(caller).get("spans");
         Map<String, String> names = spans.valueStream()
                 .collect(Collectors.toMap(
