@@ -81,6 +81,21 @@ class FullTableIT {
     }
 
     @Test
+    void the_batched_update_fills_rows_with_large_and_sparse_ids() throws SQLException {
+        parcels(FEW);
+        try (var insert = inTransaction("""
+                insert into parcels (id, weight) overriding system value
+                values (3000000000, 1), (3000010000, 1), (7000000000000000000, 1)""")) {
+            insert.commit();
+        }
+
+        migrations("db/parcels").run();
+
+        assertThat(isTrue("select count(label) = %s from parcels".formatted(FEW + 3)))
+                .isTrue();
+    }
+
+    @Test
     void while_somebody_has_it_for_long_a_change_lets_others_pass_and_is_tried_again() throws SQLException {
         parcels(FEW);
         try (var writer = new Writer(fresh)) {
