@@ -22,6 +22,7 @@ import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -79,10 +81,15 @@ class DeadlinesWaitIT {
 
     /** Lets all timers expire now, which is after the messages so far. */
     private void expire() throws SQLException {
+        expire("now()", "deadline is not null");
+    }
+
+    /** Both arguments are SQL expressions. */
+    private void expire(String time, String condition) throws SQLException {
         workshop.execute("""
-                update warren_sagas set deadline = date_trunc('milliseconds', now()), progress = regexp_replace(
-                    progress::text, '"due":\\d+', '"due":' || floor(extract(epoch from now()) * 1000), 'g')::json
-                where deadline is not null""");
+                update warren_sagas set deadline = date_trunc('milliseconds', %1$s), progress = regexp_replace(
+                    progress::text, '"due":\\d+', '"due":' || floor(extract(epoch from %1$s) * 1000), 'g')::json
+                where %2$s""".formatted(time, condition));
     }
 
     private static void awaitStall(Warren warren, String text) {
@@ -239,6 +246,46 @@ class DeadlinesWaitIT {
                 .isEmpty();
         assertThat(workshop.texts("select key from warren_sagas where data ->> 'note' = 'updated'"))
                 .containsExactlyInAnyOrder("retried", "held");
+    }
+
+    @Test
+    void a_deadline_waits_for_a_held_event_while_its_release_is_being_committed() throws Exception {
+        var offer = saga("offer")
+                .updatesOn(Step.class, (order, step) -> {
+                    if (step.number() == 1) {
+                        throw new NonRetryableException("never");
+                    }
+                    return new Order(order.id(), "updated");
+                })
+                .sleep("cooling-off", ofMinutes(5));
+        Warren warren = workshop.start(service(offer));
+        startAll(warren, offer, "held", "before the commit", "after the commit");
+        workshop.publish(new Step("held", 1), new Step("held", 2));
+        UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
+        await().until(() -> workshop.texts("select message_id from held_events").size() == 1);
+
+        var discard = new FutureTask<>(() -> warren.deadLetters().discard(letter, "invalid", "test"));
+        try (var blocker = workshop.database.getConnection()) {
+            blocker.setAutoCommit(false);
+            Sql.update(blocker, "lock table outbox in share mode");
+            Thread.startVirtualThread(discard);
+            await().until(() -> !workshop.texts("""
+                    select pid from pg_stat_activity where datname = current_database()
+                    and wait_event_type = 'Lock' and query ~ 'insert into.*outbox'""").isEmpty());
+            expire("now()", "key <> 'after the commit'");
+            awaitPosition(warren, "offer", "before the commit", "COMPLETED");
+            warren.pause("saga.offer");
+            blocker.commit();
+        }
+        discard.get();
+        // The query that finds this deadline has also looked at that of the held event.
+        expire("now() - interval '1 hour'", "key = 'after the commit'");
+        awaitPosition(warren, "offer", "after the commit", "COMPLETED");
+        warren.resume("saga.offer");
+
+        awaitPosition(warren, "offer", "held", "COMPLETED");
+        assertThat(workshop.texts("select data ->> 'note' from warren_sagas where key = 'held'"))
+                .containsExactly("updated");
     }
 
     @Test

@@ -104,9 +104,10 @@ public record Turns(Participant participant, @Nullable String handler) {
                 where place < 100 and bytes + octet_length(body) < 32768),
             released as (
                 delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, line.message_id, properties, body),
-            -- A saga's deadline waits for a held event, which can now fail before the saga sees it.
+            -- A saga's deadline waits for a held event, which can now fail before the saga sees it. The event returns only
+            -- after the commit, which the margin covers. The wait ends earlier if the saga handles or parks the event.
             returned as (
-                update /*warren.*/warren_returning_messages set returns_at = now()
+                update /*warren.*/warren_returning_messages set returns_at = clock_timestamp() + interval '30 seconds'
                 where inbox_id = any(array(select message_id::uuid from released)))
             select place, message_id, properties, body, now() from released order by place""";
 
