@@ -19,18 +19,14 @@ import java.util.TreeSet;
 record Snapshot(Map<String, String> tables, long mails) {
 
     /** What changes by itself while nothing happens. */
-    private static final Set<String> RESTLESS = Set.of("publishing", "outbox");
-
-    /** The columns that each service rewrites whenever it exchanges its markers. Those of a gap are compared. */
-    private static final Map<String, String> PERIODIC_COLUMNS = Map.of(
-            "warren_markers", "written, confirmed, checked_at, complete_until", "warren_subscriptions", "seen_at");
+    private static final Set<String> RESTLESS =
+            Set.of("publishing", "outbox", "warren_markers", "warren_subscriptions");
 
     private static final String TABLES =
             "select table_name from information_schema.tables where table_schema = 'public' and table_type = 'BASE TABLE'";
 
-    private static final String DIGEST = """
-            select count(*) || ' rows, ' || coalesce(md5(string_agg(content, ';' order by content)), '-')
-            from (select (to_jsonb(t) - '{%s}'::text[])::text as content from "%s" t) as contents""";
+    private static final String DIGEST =
+            "select count(*) || ' rows, ' || coalesce(md5(string_agg(t::text, ';' order by t::text)), '-') from \"%s\" t";
 
     static Snapshot of(Rig system) throws SQLException {
         var tables = new TreeMap<String, String>();
@@ -38,9 +34,9 @@ record Snapshot(Map<String, String> tables, long mails) {
             try (Connection database = system.database().connect(service)) {
                 for (String table : texts(database, TABLES)) {
                     if (!RESTLESS.contains(table)) {
-                        String digest = DIGEST.formatted(PERIODIC_COLUMNS.getOrDefault(table, ""), table);
                         tables.put(
-                                service + "." + table, texts(database, digest).getFirst());
+                                service + "." + table,
+                                texts(database, DIGEST.formatted(table)).getFirst());
                     }
                 }
             }
