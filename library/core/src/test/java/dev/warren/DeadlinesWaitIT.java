@@ -248,9 +248,9 @@ class DeadlinesWaitIT {
                 .containsExactlyInAnyOrder("retried", "held");
     }
 
-    @Test
-    void a_deadline_waits_for_a_held_event_while_its_release_is_being_committed() throws Exception {
-        var offer = saga("offer")
+    /** The first step of each offer becomes a dead letter. */
+    private static SagaDefinition<Order> offerWithSteps() {
+        return saga("offer")
                 .updatesOn(Step.class, (order, step) -> {
                     if (step.number() == 1) {
                         throw new NonRetryableException("never");
@@ -258,11 +258,47 @@ class DeadlinesWaitIT {
                     return new Order(order.id(), "updated");
                 })
                 .sleep("cooling-off", ofMinutes(5));
+    }
+
+    /** Returns the dead letter behind which the update is held. */
+    private UUID holdUpdate() throws SQLException {
+        workshop.publish(new Step("held", 1), new Step("held", 2));
+        await().until(() -> workshop.texts("select message_id from held_events").size() == 1);
+        return workshop.awaitDeadLetters(1).getFirst().id();
+    }
+
+    private void awaitCompletionWithUpdate(Warren warren) throws SQLException {
+        awaitPosition(warren, "offer", "held", "COMPLETED");
+        assertThat(workshop.texts("select data ->> 'note' from warren_sagas where key = 'held'"))
+                .containsExactly("updated");
+    }
+
+    @Test
+    void a_deadline_waits_for_an_event_that_has_been_held_for_weeks() throws Exception {
+        var offer = offerWithSteps();
+        Warren warren = workshop.start(service(offer).set("messaging.retention.interval", ofSeconds(1)));
+        startAll(warren, offer, "held", "other");
+        UUID letter = holdUpdate();
+        workshop.execute("""
+                update warren_returning_messages set returns_at = returns_at - interval '30 days';
+                insert into warren_returning_messages select gen_random_uuid(), '', published_at, returns_at
+                from warren_returning_messages""");
+        String unrelated = "select inbox_id from warren_returning_messages where scope = ''";
+        await().until(() -> workshop.texts(unrelated).isEmpty());
+
+        expire();
+
+        awaitPosition(warren, "offer", "other", "COMPLETED");
+        warren.deadLetters().discard(letter, "invalid", "test");
+        awaitCompletionWithUpdate(warren);
+    }
+
+    @Test
+    void a_deadline_waits_for_a_held_event_while_its_release_is_being_committed() throws Exception {
+        var offer = offerWithSteps();
         Warren warren = workshop.start(service(offer));
         startAll(warren, offer, "held", "before the commit", "after the commit");
-        workshop.publish(new Step("held", 1), new Step("held", 2));
-        UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
-        await().until(() -> workshop.texts("select message_id from held_events").size() == 1);
+        UUID letter = holdUpdate();
 
         var discard = new FutureTask<>(() -> warren.deadLetters().discard(letter, "invalid", "test"));
         try (var blocker = workshop.database.getConnection()) {
@@ -283,9 +319,7 @@ class DeadlinesWaitIT {
         awaitPosition(warren, "offer", "after the commit", "COMPLETED");
         warren.resume("saga.offer");
 
-        awaitPosition(warren, "offer", "held", "COMPLETED");
-        assertThat(workshop.texts("select data ->> 'note' from warren_sagas where key = 'held'"))
-                .containsExactly("updated");
+        awaitCompletionWithUpdate(warren);
     }
 
     @Test

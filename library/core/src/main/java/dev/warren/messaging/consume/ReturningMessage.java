@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message of a saga that has left its queue without being applied, because it is retried, postponed or held. The
- * deadlines in its scope wait until it is in the inbox, or until its queue is handled up to the time of its return.
+ * deadlines in its scope wait until it is in the inbox, or until it is no longer held and its queue is handled up to the
+ * time of its return.
  *
  * @param scope that of an instance's key, or the saga's handler name if the instance is unknown
  * @param publishedAt null if it is unknown; earlier deadlines do not wait
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record ReturningMessage(
         UUID inboxId, String scope, @Nullable Instant publishedAt) {
+
+    /** A condition for a row. An event can be held behind a dead letter for any time, so its return is unknown. */
+    public static final String IS_HELD =
+            "(select true from /*warren.*/held_events where message_id = inbox_id::text) is not null";
 
     private static final String STORE = """
             insert into /*warren.*/warren_returning_messages values (?, ?, ?, ?)
@@ -30,9 +35,9 @@ public record ReturningMessage(
     public static String inScope(String scope, String handledUntil) {
         return """
                 from /*warren.*/warren_returning_messages as waiting
-                where scope = (select sha256(convert_to(%s, 'UTF8'))) and returns_at > %s
+                where scope = (select sha256(convert_to(%s, 'UTF8'))) and (returns_at > %s or %s)
                   and (select true from /*warren.*/inbox where message_id = waiting.inbox_id) is null
-                """.formatted(scope, handledUntil);
+                """.formatted(scope, handledUntil, IS_HELD);
     }
 
     public void store(Connection transaction, Instant now, Instant returnsAt) throws SQLException {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.consume.ReturningMessage;
 import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -70,7 +71,8 @@ public record RetentionSettings(
                 AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),
                 AgedRows.deleted("/*warren.*/warren_consumers", "seen_at", DAY),
-                AgedRows.deleted("/*warren.*/warren_returning_messages", "returns_at", DAY),
+                AgedRows.deleted(
+                        "/*warren.*/warren_returning_messages", "returns_at", "not " + ReturningMessage.IS_HELD, DAY),
                 AgedRows.deleted("/*warren.*/warren_saga_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/warren_console_audit", "at", audit));
     }
