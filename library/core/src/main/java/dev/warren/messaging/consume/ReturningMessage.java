@@ -23,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 public record ReturningMessage(
         UUID inboxId, String scope, @Nullable Instant publishedAt) {
 
-    /** A condition for a row. An event can be held behind a dead letter for any time, so its return is unknown. */
-    public static final String IS_HELD =
-            "(select true from /*warren.*/held_events where message_id = inbox_id::text) is not null";
-
     private static final String STORE = """
             insert into /*warren.*/warren_returning_messages values (?, ?, ?, ?)
             on conflict (inbox_id) do update set returns_at = excluded.returns_at""";
@@ -35,9 +31,10 @@ public record ReturningMessage(
     public static String inScope(String scope, String handledUntil) {
         return """
                 from /*warren.*/warren_returning_messages as waiting
-                where scope = (select sha256(convert_to(%s, 'UTF8'))) and (returns_at > %s or %s)
+                where scope = (select sha256(convert_to(%s, 'UTF8')))
+                  and (returns_at > %s or (select true from /*warren.*/held_events where message_id = waiting.inbox_id::text))
                   and (select true from /*warren.*/inbox where message_id = waiting.inbox_id) is null
-                """.formatted(scope, handledUntil, IS_HELD);
+                """.formatted(scope, handledUntil);
     }
 
     public void store(Connection transaction, Instant now, Instant returnsAt) throws SQLException {

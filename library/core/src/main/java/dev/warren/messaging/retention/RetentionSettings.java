@@ -4,7 +4,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
-import dev.warren.messaging.consume.ReturningMessage;
 import java.time.Duration;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -51,6 +50,10 @@ public record RetentionSettings(
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration TEN_YEARS = Duration.ofDays(3650);
 
+    /** A deadline waits for a held event, however old it is. */
+    private static final String NOT_HELD =
+            "not exists (select from /*warren.*/held_events where message_id = inbox_id::text)";
+
     public RetentionSettings {
         Settings.between("messaging.retention.inbox", inbox, JOURNAL_AND_A_DAY, TEN_YEARS);
         Settings.between("messaging.retention.suspects", suspects, DAY, TEN_YEARS);
@@ -71,8 +74,7 @@ public record RetentionSettings(
                 AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),
                 AgedRows.deleted("/*warren.*/warren_consumers", "seen_at", DAY),
-                AgedRows.deleted(
-                        "/*warren.*/warren_returning_messages", "returns_at", "not " + ReturningMessage.IS_HELD, DAY),
+                AgedRows.deleted("/*warren.*/warren_returning_messages", "returns_at", NOT_HELD, DAY),
                 AgedRows.deleted("/*warren.*/warren_saga_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/warren_console_audit", "at", audit));
     }
