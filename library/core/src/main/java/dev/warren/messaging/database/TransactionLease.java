@@ -90,14 +90,20 @@ public final class TransactionLease {
         }
         Duration own = ownTimeouts.get(driver);
         if (own == null) {
-            // SHOW takes no snapshot, so the transaction can still set its isolation level.
-            own = parse(Sql.select(target, "show " + SETTING, row -> row.text(SETTING))
-                    .getFirst());
+            // During a lease, the server would report that lease, and no later transaction would get one.
+            TransactionLease running = leases.get(driver);
+            own = running == null ? currentTimeout(target) : running.ownTimeout;
             if (remembersTimeout) {
                 ownTimeouts.put(driver, own);
             }
         }
         return own.isPositive() && own.compareTo(SUFFICIENT) <= 0 ? NONE : start(driver, own);
+    }
+
+    /** SHOW takes no snapshot, so the transaction can still set its isolation level. */
+    private static Duration currentTimeout(Connection connection) throws SQLException {
+        return parse(Sql.select(connection, "show " + SETTING, row -> row.text(SETTING))
+                .getFirst());
     }
 
     static TransactionLease start(PgConnection driver, Duration ownTimeout) {

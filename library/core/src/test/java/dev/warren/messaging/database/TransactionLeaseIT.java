@@ -46,6 +46,19 @@ class TransactionLeaseIT {
     }
 
     @Test
+    void the_lease_of_a_background_job_is_not_mistaken_for_the_timeout_of_its_session() throws Exception {
+        try (var connection = connect("0")) {
+            TransactionLease.beginJob(connection);
+            TransactionLease.begin(connection);
+            connection.commit();
+
+            TransactionLease.begin(connection);
+
+            assertThat(timeout(connection)).isEqualTo("20s");
+        }
+    }
+
+    @Test
     void an_old_transaction_gets_the_timeout_of_its_session_back() throws Exception {
         try (var connection = connect("4s")) {
             var lease = TransactionLease.start(connection.unwrap(PgConnection.class), Duration.ofSeconds(4));
