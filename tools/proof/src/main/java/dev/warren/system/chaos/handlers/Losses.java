@@ -22,14 +22,20 @@ final class Losses {
     private static final int UNDONE_EFFECTS = 30;
     private static final Duration SEEN_FROZEN_WITHIN = Duration.ofSeconds(3);
 
-    /** A running handler is never idle for this long. */
+    /**
+     * A running handler is never idle for this long. A session that is frozen while it sends a statement is not idle, so
+     * no lease can end it; the manual states that limit.
+     */
     private static final String FROZEN_HANDLERS = """
             select from pg_stat_activity where state = 'idle in transaction' and application_name like '% / %'
-                and state_change < now() - interval '2 seconds'""";
+                and state_change < now() - interval '2 seconds'
+                and not exists (select from pg_stat_activity where backend_type = 'client backend' and state = 'active'
+                    and wait_event = 'ClientRead' and state_change < now() - interval '1 second')""";
 
     /** Other transactions of the frozen instance, such as those that have only read, may stay. */
     private static final String OLD_TRANSACTIONS = """
-            select from pg_stat_activity where xact_start < ? and (application_name like '% / %'
+            select concat_ws(', ', application_name, state, wait_event, left(query, 100)) as session
+            from pg_stat_activity where xact_start < ? and (application_name like '% / %'
                 or pid in (select unnest(pg_blocking_pids(pid)) from pg_stat_activity))""";
 
     /** The ordered handler may have to wait for the messages that the frozen instance has received. */
@@ -138,7 +144,10 @@ final class Losses {
         Files.deleteIfExists(pause);
         Instant ended = Instant.now();
         if (!hasEnded || !Await.until(Await.LIMIT, POLL, () -> exists(CONTINUED, ended))) {
-            violations.add(new Violation(Violation.Kind.NOT_RESUMED, "a frozen instance has stopped the other one"));
+            var sessions = databases.select(OLD_TRANSACTIONS, row -> row.text("session"), frozen);
+            violations.add(new Violation(
+                    Violation.Kind.NOT_RESUMED,
+                    "a frozen instance has stopped the other one; its open transactions: " + sessions));
         }
         instance.signal("CONT");
     }
