@@ -75,10 +75,5 @@ public record Evidence(
      *
      * @param tolerance how far it may be above the baseline for reasons of its own
      */
-    public record Resource(String name, long baseline, long now, long tolerance) {
-
-        public boolean isExceeded() {
-            return now > baseline + tolerance;
-        }
-    }
+    public record Resource(String name, long baseline, long now, long tolerance) {}
 }

@@ -43,7 +43,7 @@ final class Processes {
     /** I16. */
     static void resources(Facts facts, Findings found) {
         for (Resource it : facts.evidence.resources().orElseThrow()) {
-            if (it.isExceeded()) {
+            if (it.now() > it.baseline() + it.tolerance()) {
                 found.add(
                         "number of",
                         it.name(),

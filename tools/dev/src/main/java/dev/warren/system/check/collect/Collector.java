@@ -30,7 +30,7 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
      * @param baseline what was held before, if anybody looked
      */
     public Evidence collect(Optional<List<Call>> calls, Optional<Usage> baseline) {
-        var resources = baseline.map(before -> Usage.comparedWith(before, system));
+        var resources = baseline.map(before -> Usage.of(system).since(before));
         try (var archive = new LiveArchive(system, limits)) {
             Evidence rest = archive.rest();
             Books books = archive.books();

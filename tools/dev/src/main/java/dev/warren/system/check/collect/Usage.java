@@ -52,12 +52,6 @@ public record Usage(Map<String, Long> held) {
         return new Usage(held);
     }
 
-    /** Compares the current usage with a baseline. An excess is measured twice, because a slow background job is no leak. */
-    static List<Resource> comparedWith(Usage baseline, LiveSystem system) {
-        List<Resource> resources = of(system).since(baseline);
-        return resources.stream().anyMatch(Resource::isExceeded) ? of(system).since(baseline) : resources;
-    }
-
     /** What each has become since an earlier look. */
     public List<Resource> since(Usage baseline) {
         var resources = new ArrayList<Resource>();
