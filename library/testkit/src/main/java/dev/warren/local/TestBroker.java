@@ -4,8 +4,10 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,10 +32,17 @@ import org.testcontainers.utility.DockerImageName;
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
     private static final String IMAGE = RabbitRelease.CURRENT.image();
+
+    /** Set to {@code true} by a parent process that restarts the broker of {@code WARREN_TEST_AMQP_URI} if it breaks. */
+    static final String WATCHED = "WARREN_TEST_AMQP_WATCHED";
+
     private static @Nullable TestBroker ofThisJvm;
+    private static boolean watched = Boolean.parseBoolean(System.getenv(WATCHED));
+    private static Duration restartTimeout = Await.LIMIT;
 
     /**
-     * Returns the shared broker. The first call may start one, which blocks for about ten seconds. Thread-safe.
+     * Returns the shared broker. The first call may start one, which blocks for about ten seconds. A local node
+     * that has become unusable is reported on standard error and restarted, and this method waits for it. Thread-safe.
      *
      * @throws LocalException if no broker can be found or started; the message explains how to provide one
      */
@@ -41,7 +50,28 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
         if (ofThisJvm == null) {
             ofThisJvm = pick();
         }
+        awaitRestart(ofThisJvm);
         return ofThisJvm;
+    }
+
+    /** After one wait has timed out, later calls fail at once until the broker works again. */
+    private static synchronized void awaitRestart(TestBroker broker) {
+        if (!watched) {
+            return;
+        }
+        Supplier<Optional<String>> fault = () -> BrokerWatchdog.fault(broker.admin(), broker.port());
+        boolean works = Await.until(restartTimeout, () -> fault.get().isEmpty());
+        restartTimeout = works ? Await.LIMIT : Duration.ZERO;
+        if (!works) {
+            throw new LocalException(
+                    "SHARED_BROKER_BROKEN",
+                    "the test broker on port %s is unusable, and a restart has not helped: %s"
+                            .formatted(broker.port(), fault.get().orElse("it recovered too late")));
+        }
+    }
+
+    static synchronized boolean isWatched() {
+        return watched;
     }
 
     /**
@@ -157,13 +187,17 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                         picked("a local node started from " + installation.scripts(), start(installation)));
     }
 
-    /** Starts a node of that installation, which ends with this JVM. */
-    static TestBroker start(RabbitInstallation installation) {
+    /** Starts a node of that installation, which is restarted if it breaks, and ends with this JVM. */
+    static synchronized TestBroker start(RabbitInstallation installation) {
         RabbitNode node = dedicatedNode(installation);
+        var watchdog = new BrokerWatchdog(node, installation, System.err::println).start(BrokerWatchdog.INTERVAL);
+        AtExit.run(watchdog::close);
+        watched = true;
         return new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true);
     }
 
     private static Optional<TestBroker> picked(String what, TestBroker broker) {
+        awaitRestart(broker);
         LOG.info(
                 "Tests use {}: {}:{}, RabbitMQ {}",
                 what,

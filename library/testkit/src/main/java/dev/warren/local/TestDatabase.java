@@ -4,11 +4,11 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An empty database on a real PostgreSQL server that all tests in this JVM share. The server is stopped and its data is
@@ -24,18 +24,19 @@ import org.jspecify.annotations.Nullable;
 @API(status = STABLE)
 public record TestDatabase(String name, String jdbcUrl, String user, String owner, String password) {
     private static final AtomicInteger NEXT = new AtomicInteger();
-    private static @Nullable LocalPostgres ofThisJvm;
+    private static final SharedPostgres SERVER = new SharedPostgres(Duration.ofMinutes(1), System.err::println);
 
     /**
      * Creates a database and its two roles. The first call in a JVM starts the server, which blocks for about two
-     * seconds. Thread-safe.
+     * seconds. A server that has become unusable is reported on standard error, and replaced. Thread-safe.
      */
     public static TestDatabase fresh() {
-        LocalPostgres server = server();
+        LocalPostgres server = SERVER.get();
         String name = "test_" + NEXT.incrementAndGet();
         String password = Secrets.newPassword();
         String owner = name + "_owner";
         server.createDatabase(name, new DatabaseRole(owner, password), new DatabaseRole(name, password));
+        CreatedDatabases.add(server, name);
         return new TestDatabase(name, server.jdbcUrl(name), name, owner, password);
     }
 
@@ -67,19 +68,5 @@ public record TestDatabase(String name, String jdbcUrl, String user, String owne
      */
     public static Path programs() {
         return TestFolders.postgresPrograms();
-    }
-
-    private static synchronized LocalPostgres server() {
-        if (ofThisJvm == null) {
-            TestFolders.sweep();
-            Path folder = TestFolders.create("postgres");
-            LocalPostgres server = LocalPostgres.in(folder, TestFolders.postgresPrograms());
-            AtExit.run(() -> {
-                server.stop();
-                Folders.delete(folder);
-            });
-            ofThisJvm = server.start(Ports.anyFree());
-        }
-        return ofThisJvm;
     }
 }

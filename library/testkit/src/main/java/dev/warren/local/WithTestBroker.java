@@ -78,6 +78,7 @@ public final class WithTestBroker {
             leftOut.add("LEFT OUT: all integration tests (*IT), because no broker was found. Start Docker, or set "
                     + "WARREN_TEST_AMQP_URI to a running broker");
         }
+        environment.put(TestBroker.WATCHED, String.valueOf(TestBroker.isWatched()));
         oldest.ifPresent(installation -> {
             environment.putAll(share(TestBroker.start(installation), OLDEST, "The main integration tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
