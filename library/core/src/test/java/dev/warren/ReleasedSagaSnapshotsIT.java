@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The latest release runs the same definition beside this one, and knows no snapshots. */
+/** The release of format 6 runs the same definition beside this one, and knows no snapshots. */
 @Tag("slow")
 @WithBrokerAndDatabase
 class ReleasedSagaSnapshotsIT {
@@ -30,7 +30,7 @@ class ReleasedSagaSnapshotsIT {
         record Member(String id, int fee) {}
 
         @Event("gym.charge.v1")
-        record Charge(String member) {}
+        record Charge(String member, int fee) {}
 
         @Event("gym.refund.v1")
         record Refund(String member, int fee) {}
@@ -39,11 +39,14 @@ class ReleasedSagaSnapshotsIT {
         record Raised(String member, int fee) {}
 
         static final SagaDefinition<Member> MEMBER = SagaDefinition.of("member", Member.class, Member::id)
-                .step(
-                        "pay",
-                        s -> s.publish(Charge.class, it -> new Charge(it.id()))
-                                .compensate(Refund.class, it -> new Refund(it.id(), it.fee())))
-                .sleep("month", ofDays(30))
+                .repeat(
+                        "months",
+                        it -> true,
+                        month -> month.step(
+                                        "pay",
+                                        s -> s.publish(Charge.class, it -> new Charge(it.id(), it.fee()))
+                                                .compensate(Refund.class, it -> new Refund(it.id(), it.fee())))
+                                .sleep("month", ofDays(30)))
                 .updatesOn(Raised.class, (it, raised) -> new Member(it.id(), raised.fee()));
 
         static final List<Refund> refunds = new CopyOnWriteArrayList<>();

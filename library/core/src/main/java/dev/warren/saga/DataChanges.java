@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Changes the data of an instance without changing what its steps have requested. A step gets a {@link Snapshots
  * snapshot} of the data only when a change concerns it. The items of a list get theirs together and share them, so the
  * stored state does not grow with the square of their number.
+ *
+ * <p>A compensation sees the reply of its own step, and every other change that leaves its step's request unchanged.
  */
 @SuppressWarnings("ReferenceEquality") // a version of the data is identified by its object
 record DataChanges<T>(Instance<T> saga) {
@@ -28,7 +30,6 @@ record DataChanges<T>(Instance<T> saga) {
         saga.set(step, state.with(state.snapshots().withRequest(saga.execution.copy(saga.data()))));
     }
 
-    /** A compensation sees the replies of its own step, and those of others that do not change its step's request. */
     void reply(Step<T> source, UnaryOperator<T> function) {
         change(source, true, function);
     }
@@ -38,25 +39,34 @@ record DataChanges<T>(Instance<T> saga) {
         change(source, false, function);
     }
 
-    /** The compensation of a step that has begun does not see an update. */
-    void update(T after) {
+    /** @param after what the function has returned for a copy of the current data */
+    void update(T after, UnaryOperator<T> function) {
         T before = saga.data();
         saga.data(after);
-        if (!before.equals(after)) {
-            concerned(null).forEach(steps -> protect(steps, null, before, UnaryOperator.identity()));
-        }
+        passOn(concerned(null), null, false, before, function);
     }
 
     private void change(Step<T> source, boolean isReply, UnaryOperator<T> function) {
         List<List<Step<T>>> concerned = concerned(isReply ? source : null);
         T before = saga.data();
         saga.data(function.apply(concerned.isEmpty() ? before : saga.execution.copy(before)));
+        passOn(concerned, source, isReply, before, function);
+    }
+
+    /** Applies a change of the current data to the data of each compensation that sees it. */
+    private void passOn(
+            List<List<Step<T>>> concerned,
+            @Nullable Step<T> source,
+            boolean isReply,
+            T before,
+            UnaryOperator<T> function) {
         Map<T, T> changed = new IdentityHashMap<>();
         changed.put(before, saga.data());
         UnaryOperator<T> next = data -> changed.computeIfAbsent(
                 data, it -> or(Requests.<T>orNull(() -> function.apply(saga.execution.copy(it))), it));
         for (List<Step<T>> steps : concerned) {
             boolean isOwn = isReply
+                    && source != null
                     && StepNames.base(source.name())
                             .equals(StepNames.base(steps.getFirst().name()));
             boolean isSeen = isOwn || steps.stream().noneMatch(it -> changesWhatIsUndone(it, before, next));

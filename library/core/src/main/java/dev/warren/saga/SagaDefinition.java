@@ -228,7 +228,8 @@ public final class SagaDefinition<T> {
      *
      * <p>The event becomes a dead letter at once if it would change the request, condition or list of a step that has
      * begun outside a loop. A step that only publishes and has no compensation does not count, nor does a request that
-     * is the whole data. In any case, the attempts and the compensation of a step that has begun do not see the update.
+     * is the whole data. The attempts of a step that has begun never see the update. Its compensation sees the update if
+     * that leaves the step's request unchanged, so the function may also run on an earlier version of the data.
      */
     public <E> SagaDefinition<T> updatesOn(Class<E> event, BiFunction<T, ? super E, T> update) {
         require(!updates.containsKey(event), "already has updatesOn(%s.class, …)".formatted(event.getSimpleName()));

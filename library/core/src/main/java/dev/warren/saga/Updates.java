@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** When an update is applied. One that arrives before the start or before its step is stored as a pending step. */
@@ -128,7 +129,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
         T after = updated(event);
         String conflict = conflict(event, after);
         if (conflict == null) {
-            new DataChanges<>(saga).update(after);
+            new DataChanges<>(saga).update(after, function(event));
         }
         return conflict;
     }
@@ -141,10 +142,14 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     }
 
     private T updated(Object event) {
-        var update = Objects.requireNonNull(model.updates().get(event.getClass()));
         return Objects.requireNonNull(
-                update.apply(saga.execution.copy(saga.data()), event),
+                function(event).apply(saga.execution.copy(saga.data())),
                 "A function that updates the saga's data returned null");
+    }
+
+    private UnaryOperator<T> function(Object event) {
+        var update = Objects.requireNonNull(model.updates().get(event.getClass()));
+        return data -> update.apply(data, event);
     }
 
     private List<String> kept() {

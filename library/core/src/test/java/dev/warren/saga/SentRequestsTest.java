@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.saga.Rentals.*;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -136,12 +137,15 @@ class SentRequestsTest {
 
     @Test
     void the_items_of_a_list_share_their_snapshots_and_a_completed_instance_keeps_none() {
+        // An array has no equals, so the updates that change this request are not rejected.
+        Function<Each<Rental, String>, Object> request =
+                it -> new Object[] {it.item(), it.data().ticket(), it.data().days()};
         var saga = extensible()
                 .forEach(
                         "extra",
                         Rental::extras,
                         it -> it,
-                        s -> ask(s, it -> it.item() + it.data().ticket())
+                        s -> ask(s, request)
                                 .completesOn(
                                         Held.class,
                                         (it, held) -> it.with(it.data().with(held.ticket())))

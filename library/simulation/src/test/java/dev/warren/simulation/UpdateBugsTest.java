@@ -254,6 +254,19 @@ class UpdateBugsTest {
     }
 
     @Test
+    void the_search_runs_a_compensation_on_the_updates_that_leave_its_request_unchanged() {
+        Function<Function<Sale, Object>, SagaVerifier<Sale>> refunding = refund -> SagaVerifier.of(
+                        sale().step("charge", s -> call(s, it -> it).compensate(REFUND, refund))
+                                .sleep("open", ofDays(1))
+                                .updatesOn(Signed.class, (it, signed) -> it.counting(1), "open"),
+                        SALE)
+                .cancellation();
+
+        refunding.apply(Sale::count).verify();
+        assertFault(refunding.apply(it -> it.items().get(it.count())), "IndexOutOfBoundsException", "is updated");
+    }
+
+    @Test
     void a_notification_may_precede_an_update() {
         SagaVerifier.verify(
                 sale().step(

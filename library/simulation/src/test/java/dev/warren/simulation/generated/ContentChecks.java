@@ -12,6 +12,7 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
 
     void check() {
         checkAttempts();
+        evidence.received(Kind.COMPENSATION).forEach(this::checkCompensation);
         checkOrder();
         checkLateBids();
         if (evidence.ending().completed() && evidence.plan().content() == Plan.Content.UPDATES) {
@@ -38,11 +39,26 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
                         attempts);
             }
         }
-        evidence.received(Kind.COMPENSATION)
-                .forEach(undo -> evidence.requests(undo.step())
-                        .findFirst()
-                        .ifPresent(request -> verdict.check(
-                                Rule.COMPENSATION_FITS_REQUEST, undo.content().equals(request.content()), undo)));
+    }
+
+    /** Every update changes a request that contains the updates, and none changes another request. */
+    private void checkCompensation(Received undo) {
+        Part part = evidence.part(undo);
+        if (evidence.plan().quotesUpdates(part)) {
+            evidence.requests(undo.step())
+                    .findFirst()
+                    .ifPresent(request -> verdict.check(
+                            Rule.COMPENSATION_FITS_REQUEST, undo.content().equals(request.content()), undo));
+            return;
+        }
+        List<String> updates = evidence.ending().basket().updates();
+        // A step that is given up is compensated while the saga continues to apply updates.
+        boolean mayMissLast = part.shape() == Part.Shape.ALTERNATIVE || part.shape() == Part.Shape.CONTINUES_ON_TIMEOUT;
+        var expected =
+                mayMissLast ? updates.stream().limit(undo.content().size()).toList() : updates;
+        if (!updates.isEmpty() || !undo.content().isEmpty()) {
+            verdict.check(Rule.COMPENSATION_SEES_UPDATES, undo.content().equals(expected), undo);
+        }
     }
 
     /** The ordered updates that an instance has applied are the first ones, unless some were rejected. */

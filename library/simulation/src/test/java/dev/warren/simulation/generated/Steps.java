@@ -34,7 +34,8 @@ record Steps(Plan plan, Part part, Family family, boolean omitsFirstReminder) {
                 request.apply(it),
                 content.apply(it),
                 plan.content() == Plan.Content.UPDATES_WITHOUT_EQUALS ? new int[0] : null);
-        Function<T, Undo> undo = it -> new Undo(key.apply(it), saga, request.apply(it), content.apply(it));
+        Function<T, Undo> undo = it -> new Undo(
+                key.apply(it), saga, request.apply(it), order.apply(it).basket().updates());
         Retries schedule = part.retries() == 0 ? Retries.NONE : Retries.times(part.retries(), ofMillis(100));
         Retries untilUndone = Retries.times(100, ofMillis(200));
         var unused = part.action() == Part.Action.NO_TIMEOUT ? step.noTimeout() : step.timeout(TIMEOUT);
