@@ -971,43 +971,9 @@
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
                                     <exclude>@org.jetbrains.annotations.ApiStatus$Internal</exclude>
-                                    <!-- New elements with a default value, which japicmp takes for abstract methods. Delete these with the next api.jar. -->
-                                    <exclude>dev.warren.micronaut.WarrenListener#queues()</exclude>
-                                    <exclude>dev.warren.spring.WarrenListener#queues()</exclude>
-                                    <!-- The release's exempt types, and the members that took or returned them. Delete these with the next api.jar. -->
-                                    <exclude>dev.warren.internal</exclude>
-                                    <exclude>dev.warren.messaging.batch.ServiceRuntime#owner()</exclude>
-                                    <exclude>dev.warren.messaging.batch.ServiceRuntime#reportTo(dev.warren.internal.health.ProgressMonitor,dev.warren.internal.consume.OpenDeliveries)</exclude>
-                                    <exclude>dev.warren.messaging.batch.ServiceRuntime#ServiceRuntime(dev.warren.messaging.Participant,dev.warren.messaging.Contract,java.util.Optional,dev.warren.internal.runtime.Resources,java.util.function.Predicate,java.util.function.BiFunction)</exclude>
-                                    <exclude>dev.warren.messaging.handlers.HandlerDefinition#limits()</exclude>
-                                    <exclude>dev.warren.messaging.handlers.HandlerDefinition#HandlerDefinition(java.lang.String,java.lang.String,boolean,dev.warren.messaging.handlers.HandlerDefinition$Execution,dev.warren.messaging.Retries,java.time.Duration,dev.warren.messaging.handlers.HandlerDefinition$Body,dev.warren.messaging.database.Transactions,dev.warren.internal.limit.Limits)</exclude>
-                                    <exclude>dev.warren.messaging.handlers.Handlers#guards()</exclude>
-                                    <exclude>dev.warren.messaging.handlers.Handlers#pauses()</exclude>
-                                    <exclude>dev.warren.messaging.handlers.Handlers#unfinished()</exclude>
-                                    <exclude>dev.warren.messaging.handlers.Handlers#Handlers(dev.warren.messaging.handlers.Handlers$Application,dev.warren.messaging.handlers.Environment,dev.warren.messaging.handlers.Handlers$Source,dev.warren.messaging.MessagingConfiguration,dev.warren.messaging.handlers.HandlerSettings,io.micrometer.core.instrument.MeterRegistry,dev.warren.internal.consume.Deliveries,dev.warren.internal.consume.Route$Sagas)</exclude>
-                                    <exclude>dev.warren.messaging.Messaging#openDeliveries()</exclude>
-                                    <exclude>dev.warren.messaging.Messaging#progress()</exclude>
-                                    <exclude>dev.warren.Operations#search()</exclude>
-                                    <exclude>dev.warren.saga.EffectHandler#limits()</exclude>
-                                    <exclude>dev.warren.saga.SagaDecider#decide(dev.warren.saga.SagaState,dev.warren.saga.SagaInput,java.time.Instant,dev.warren.internal.saga.Execution)</exclude>
-                                    <exclude>dev.warren.saga.SagaDecider#postpone(dev.warren.saga.SagaState,dev.warren.saga.SagaCall,java.time.Instant,dev.warren.internal.saga.Execution)</exclude>
-                                    <exclude>dev.warren.saga.SagaDecider#reschedule(dev.warren.saga.SagaState,dev.warren.saga.SagaCall,java.time.Instant,java.time.Instant,dev.warren.internal.saga.Execution)</exclude>
-                                    <exclude>dev.warren.saga.Step#flow()</exclude>
-                                    <exclude>dev.warren.saga.Step#Step(java.lang.String,java.util.function.Predicate,dev.warren.saga.Step$Action,dev.warren.saga.Step$Success,java.util.Map,java.time.Duration,dev.warren.messaging.Retries,dev.warren.saga.Step$Compensation,boolean,dev.warren.internal.saga.StepFlow)</exclude>
-                                    <exclude>dev.warren.saga.store.Programs#definitions()</exclude>
-                                    <exclude>dev.warren.saga.store.SagaEngine#services()</exclude>
-                                    <exclude>dev.warren.saga.store.SagaEngine#SagaEngine(dev.warren.saga.store.Programs,java.time.Clock,dev.warren.internal.saga.SagaServices)</exclude>
-                                    <exclude>dev.warren.saga.store.SagaEngine$SagaEffect#details()</exclude>
-                                    <exclude>dev.warren.saga.store.SagaEngine$SagaEffect#SagaEngine$SagaEffect(dev.warren.saga.store.SagaKey,java.lang.Object,java.util.Map,java.lang.Object,dev.warren.internal.saga.RowDetails)</exclude>
-                                    <exclude>dev.warren.saga.store.StoredSaga#details()</exclude>
-                                    <exclude>dev.warren.saga.store.StoredSaga#StoredSaga(dev.warren.saga.store.SagaKey,java.lang.Object,java.util.Map,dev.warren.saga.SagaStatus,java.lang.String,java.time.Instant,java.time.Instant,java.util.List,dev.warren.internal.saga.RowDetails)</exclude>
-                                    <exclude>dev.warren.WarrenBuilder#checkedCodec(dev.warren.internal.json.CheckedCodec)</exclude>
                                     <!-- Members of a package-private interface: public in the class file, but unreachable from outside. -->
                                     <exclude>dev.warren.messaging.batch.Arrival$*</exclude>
                                 </excludes>
-                                <ignoreMissingClassesByRegularExpressions>
-                                    <ignoreMissingClassesByRegularExpression>dev\.warren\.internal\..*</ignoreMissingClassesByRegularExpression>
-                                </ignoreMissingClassesByRegularExpressions>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->
                                     <overrideCompatibilityChangeParameter>

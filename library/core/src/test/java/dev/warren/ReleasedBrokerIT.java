@@ -52,7 +52,14 @@ class ReleasedBrokerIT {
     }
 
     @ParameterizedTest(name = "{0}, imported: {1}")
-    @CsvSource({"FORMAT_5, true", "FORMAT_5, false", "FORMAT_6, true", "FORMAT_6, false"})
+    @CsvSource({
+        "FORMAT_5, true",
+        "FORMAT_5, false",
+        "FORMAT_6, true",
+        "FORMAT_6, false",
+        "FORMAT_8, true",
+        "FORMAT_8, false"
+    })
     void both_releases_run_together_before_and_after_the_policies_are_replaced(
             ReleasedLibrary release, boolean imported) throws Exception {
         String uri = imported ? importDefinitionsOf(release) : vhost.amqpUri().toString();

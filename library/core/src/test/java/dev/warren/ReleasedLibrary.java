@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 enum ReleasedLibrary {
     FORMAT_2(2),
     FORMAT_5(5),
-    FORMAT_6(6);
+    FORMAT_6(6),
+    FORMAT_8(8);
 
     private final Path folder;
 
