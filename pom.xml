@@ -607,11 +607,12 @@
                     <version>3.5.4</version>
                     <configuration>
                         <argLine>${test.memory} ${test.place} ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
-                        <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
+                        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.AwaitilityDefaults</junit.jupiter.extensions.autodetection.include>
+                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.*</junit.jupiter.extensions.autodetection.include>
                             <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
+                            <warren.test.drop-databases>true</warren.test.drop-databases>
                         </systemPropertyVariables>
                         <properties>
                             <configurationParameters>
@@ -634,11 +635,12 @@
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
                         <argLine>${test.memory} ${test.place} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
-                        <!-- Awaitility's await() waits up to two minutes: see AwaitilityDefaults in the test kit. -->
+                        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.AwaitilityDefaults</junit.jupiter.extensions.autodetection.include>
+                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.*</junit.jupiter.extensions.autodetection.include>
                             <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
+                            <warren.test.drop-databases>true</warren.test.drop-databases>
                         </systemPropertyVariables>
                         <properties>
                             <!-- Integration tests mostly wait: classes share the time, the tests of a class take turns. Long ones come first, by @Order. -->
@@ -886,6 +888,85 @@
             </build>
         </profile>
         <profile>
+            <!-- The compiler plugin notices a changed dependency only in the build that changes it, and no plugin notices a changed POM or a deleted resource. -->
+            <id>discard-outdated-classes</id>
+            <activation>
+                <property>
+                    <name>!library</name>
+                </property>
+                <file>
+                    <exists>${basedir}/src</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>discard-outdated-classes</id>
+                                <phase>generate-resources</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/discard-outdated-classes.xml" target="main" inheritRefs="true" />
+                                    </target>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>discard-outdated-test-classes</id>
+                                <phase>generate-test-resources</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <skip>${maven.test.skip}</skip>
+                                    <target>
+                                        <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/discard-outdated-classes.xml" target="test" inheritRefs="true" />
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- ./warren test NAME puts a marker file into the selected modules. Those that they need are built, but not tested. -->
+            <id>not-selected</id>
+            <activation>
+                <property>
+                    <name>warren.selection</name>
+                </property>
+                <file>
+                    <missing>${basedir}/target/${warren.selection}</missing>
+                </file>
+            </activation>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <japicmp.skip>true</japicmp.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- For ./warren test: other modules get this module's jar even if the JVM of its unit tests crashes. -->
+            <id>tests-after-package</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-test</id>
+                                <phase>pre-integration-test</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- What ./warren test runs. -->
             <id>quick</id>
             <properties>
@@ -971,8 +1052,6 @@
                                     <!-- The classes that Micronaut generates for beans. -->
                                     <exclude>*.$*</exclude>
                                     <exclude>@org.jetbrains.annotations.ApiStatus$Internal</exclude>
-                                    <!-- Members of a package-private interface: public in the class file, but unreachable from outside. -->
-                                    <exclude>dev.warren.messaging.batch.Arrival$*</exclude>
                                 </excludes>
                                 <overrideCompatibilityChangeParameters>
                                     <!-- Existing implementations still override the method, so they compile and link as before. -->

@@ -173,6 +173,13 @@ public final class Warren {
                     + " options are passed to Maven.")
     @SuppressWarnings("unused") // the script reads the options
     static final class TestCommand {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                description = "Run only one module (order-service) or test class (OrderSagaTest, OrdersIT#method),"
+                        + " including its slow tests. It must be the first argument.")
+        private String name;
+
         @Option(
                 names = "--all",
                 description = "Also run the slow tests, the examples and the programs written for earlier releases.")

@@ -35,7 +35,7 @@ final class ErrorCodes {
             "dev.warren.messaging.requests.RequestException$Reason");
 
     private static final List<String> SCRIPTS =
-            List.of("warren", "deploy/docker/refuse-downgrade", "tools/build-release", "tools/check-guarantees");
+            List.of("warren", "deploy/docker/refuse-downgrade", "tools/build-release", "tools/check-guarantees", "tools/find-tests", "tools/test-report");
 
     private ErrorCodes() {}
 

@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+    Deletes a module's classes if a POM, a dependency or the list of its resources has changed since they were built.
+    The root POM runs these targets before it copies the resources.
+-->
+<project xmlns:if="ant:if">
+    <dirname property="here" file="${ant.file}" />
+
+    <macrodef name="discard-if-outdated">
+        <attribute name="output" />
+        <attribute name="sources" />
+        <attribute name="classpath" />
+        <element name="own-classes" optional="true" />
+        <sequential>
+            <condition property="outdated">
+                <not>
+                    <uptodate targetfile="@{output}.checked">
+                        <srcresources>
+                            <fileset dir="${here}/.." includes="pom.xml,.mvn/openapi.properties" />
+                            <fileset dir="${basedir}" includes="pom.xml" />
+                            <fileset file="${basedir}/../pom.xml" erroronmissingdir="false" />
+                            <!-- A folder's time changes when a file is added, renamed or deleted. -->
+                            <dirset dir="@{sources}" includes="resources/**" erroronmissingdir="false" />
+                            <restrict>
+                                <path refid="@{classpath}" />
+                                <type type="file" />
+                            </restrict>
+                            <own-classes />
+                        </srcresources>
+                    </uptodate>
+                </not>
+            </condition>
+            <delete dir="@{output}" if:set="outdated" />
+            <touch file="@{output}.checked" mkdirs="true" />
+        </sequential>
+    </macrodef>
+
+    <target name="main">
+        <discard-if-outdated output="${project.build.outputDirectory}" sources="${basedir}/src/main" classpath="maven.compile.classpath" />
+    </target>
+
+    <target name="test">
+        <discard-if-outdated output="${project.build.testOutputDirectory}" sources="${basedir}/src/test" classpath="maven.test.classpath">
+            <own-classes>
+                <fileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false" />
+            </own-classes>
+        </discard-if-outdated>
+    </target>
+</project>
