@@ -31,28 +31,33 @@ final class JournalWorld implements AutoCloseable {
     private final List<Connection> read = new CopyOnWriteArrayList<>();
     private final Silence silence = new Silence();
     private final Connection connection;
-    private final Channel channel;
+    private Channel channel;
 
     /** @param arguments of the stream, besides its type */
     JournalWorld(Map<String, Object> arguments) throws Exception {
         factory.setUri(vhost.amqpUri());
         factory.setAutomaticRecoveryEnabled(false);
         connection = factory.newConnection("the test");
-        channel = connection.createChannel();
-        channel.confirmSelect();
         declare(arguments);
         factory.setSocketFactory(silence);
     }
 
+    /**
+     * Opens a channel for each stream. A channel that has published to a deleted stream can confirm messages for a new
+     * stream of the same name without storing them.
+     */
     private void declare(Map<String, Object> arguments) throws IOException {
+        channel = connection.createChannel();
+        channel.confirmSelect();
         var all = new HashMap<>(arguments);
         all.put("x-queue-type", "stream");
         channel.queueDeclare(Definitions.JOURNAL, true, false, false, all);
     }
 
     /** Deletes it and makes it again. */
-    void makeAnew() throws IOException {
+    void makeAnew() throws IOException, TimeoutException {
         channel.queueDelete(Definitions.JOURNAL);
+        channel.close();
         declare(Map.of());
     }
 
