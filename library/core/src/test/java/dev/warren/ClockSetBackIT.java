@@ -3,10 +3,8 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
-import dev.warren.local.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,27 +15,17 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClockSetBackIT {
 
-    /** These hide PostgreSQL's own functions, because its schema comes last in the search path. */
-    private static final String WRONG_CLOCK = """
-            create table clock_error as select interval '30 days' as ahead;
-            create function clock_timestamp() returns timestamptz language sql
-                as 'select pg_catalog.clock_timestamp() + ahead from public.clock_error';
-            create function statement_timestamp() returns timestamptz language sql stable
-                as 'select pg_catalog.statement_timestamp() + ahead from public.clock_error'""";
-
     /** The row is as if it had been stored during an outage of the broker, just before the correction. */
     private static final String CORRECTION = """
             update outbox set said_at = statement_timestamp() + interval '1 hour',
                 claimed_at = statement_timestamp() + interval '1 hour'
             where convert_from(body, 'UTF8') like '%unsent%';
-            update clock_error set ahead = '0'""";
+            """ + DatabaseTime.aheadBy(Duration.ZERO);
 
     @Test
     void recurring_and_unsent_events_continue_and_delayed_ones_are_reported() throws Exception {
-        var pool = (HikariDataSource) TestDatabase.fresh().pool();
-        pool.setConnectionInitSql("set search_path = public, pg_catalog");
-        try (var workshop = new Workshop(pool)) {
-            workshop.execute(WRONG_CLOCK);
+        try (var workshop = new Workshop(DatabaseTime.settable())) {
+            workshop.execute(DatabaseTime.aheadBy(Duration.ofDays(30)));
             var ticks = new CopyOnWriteArrayList<Instant>();
             Warren warren = workshop.start(workshop.service()
                     .recurring("tick", now -> now.plusSeconds(2), at -> new Note(at.toString()))

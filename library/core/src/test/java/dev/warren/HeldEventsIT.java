@@ -27,7 +27,7 @@ class HeldEventsIT {
     private static final Duration LONGEST_WAIT = Duration.ofDays(8);
 
     @AutoClose
-    private final Workshop workshop = new Workshop();
+    private final Workshop workshop = new Workshop(DatabaseTime.settable());
 
     private final AtomicBoolean isFirstFailing = new AtomicBoolean();
 
@@ -76,6 +76,12 @@ class HeldEventsIT {
         return released.size();
     }
 
+    /** Runs a sweep instead of waiting for the service's next one, and lets the claims on the released events expire. */
+    private void sweepNow() throws SQLException {
+        sweep(Instant.now());
+        workshop.execute("update outbox set claimed_at = claimed_at - interval '5 seconds'");
+    }
+
     private static List<String> steps(int from, int to) {
         return IntStream.rangeClosed(from, to).mapToObj(i -> "step " + i).toList();
     }
@@ -105,12 +111,15 @@ class HeldEventsIT {
         assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
+    /** Waits for the service's own sweep, so that its timer is tested too. */
     @Test
     void events_continue_when_a_missing_one_is_eight_days_old() throws Exception {
         start();
-        lose(Instant.now().minus(LONGEST_WAIT).plusSeconds(8));
-
+        lose(Instant.now().minus(LONGEST_WAIT).plus(Duration.ofMinutes(5)));
         publishAndAwaitHeld(1, 3);
+        assertThat(sweep(Instant.now())).isZero();
+
+        workshop.execute(DatabaseTime.aheadBy(Duration.ofMinutes(5)));
 
         await().until(() -> workshop.done().equals(steps(1, 3)));
     }
@@ -149,6 +158,7 @@ class HeldEventsIT {
         publishAndAwaitHeld(1, 1);
 
         workshop.execute("insert into inbox select waits_for::uuid, now() from held_events");
+        sweepNow();
 
         await().until(() -> workshop.done().equals(steps(1, 1)));
     }
@@ -160,6 +170,7 @@ class HeldEventsIT {
         publishAndAwaitHeld(1, 1);
 
         workshop.execute("update ordered_types set since = now()");
+        sweepNow();
 
         await().until(() -> workshop.done().equals(steps(1, 1)));
     }
