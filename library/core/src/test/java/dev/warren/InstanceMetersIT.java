@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,9 +32,13 @@ class InstanceMetersIT {
     InstanceMetersIT() throws SQLException {}
 
     private WarrenBuilder failing(Workshop tenant) {
-        return tenant.service().meterRegistry(shared).on(Job.class, (job, it) -> {
-            throw new NonRetryableException("no");
-        });
+        return tenant.service()
+                .meterRegistry(shared)
+                // The registry updates its gauges with each heartbeat.
+                .set("messaging.registry.interval", Duration.ofMillis(250))
+                .on(Job.class, (job, it) -> {
+                    throw new NonRetryableException("no");
+                });
     }
 
     private Map<String, Double> deadLetters() {
