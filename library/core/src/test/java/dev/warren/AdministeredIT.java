@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.local.Await;
 import dev.warren.local.Secrets;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,7 +92,7 @@ class AdministeredIT {
                 .broker(broker)
                 .meterRegistry(new SimpleMeterRegistry())
                 .start();
-        books.awaitBroker(Duration.ofMinutes(1));
+        books.awaitBroker(Await.LIMIT);
     }
 
     @AfterAll
@@ -112,8 +112,8 @@ class AdministeredIT {
             String invoice, String attributes) throws Exception {
         failing = true;
         publish(attributes, invoice);
-        var letter = patiently()
-                .until(() -> books.deadLetters().list(Filter.PARKED, Optional.empty(), 1), it -> !it.isEmpty())
+        var letter = await().until(
+                        () -> books.deadLetters().list(Filter.PARKED, Optional.empty(), 1), it -> !it.isEmpty())
                 .getFirst();
         assertThat(letter.reason()).contains("not now");
         assertThat(letter.attempts()).isEqualTo(2);
@@ -122,12 +122,11 @@ class AdministeredIT {
         assertThat(books.deadLetters().forecast(Filter.PARKED)).hasToString("1 of 1 would be handled");
         publish(attributes, invoice);
         books.deadLetters().redrive(letter.id(), false, "somebody");
-        patiently().until(() -> books.deadLetters().find(letter.id()).status() == DeadLetter.Status.HANDLED);
+        await().until(() -> books.deadLetters().find(letter.id()).status() == DeadLetter.Status.HANDLED);
         publish(attributes, invoice);
         publish("\"type\": \"com.example.InvoicePaid\", \"id\": \"after %s\"".formatted(invoice), "after " + invoice);
 
-        var paid = patiently()
-                .until(
+        var paid = await().until(
                         () -> Sql.select(rowsOnly, "select * from paid", row -> row.text("invoice")),
                         it -> it.contains("after " + invoice));
         assertThat(paid).containsOnlyOnce(invoice);
@@ -140,23 +139,21 @@ class AdministeredIT {
             return true;
         });
 
-        patiently().untilAsserted(() -> assertThat(reminded).containsExactly("A-2"));
+        await().untilAsserted(() -> assertThat(reminded).containsExactly("A-2"));
     }
 
     @Test
     void it_asks_answers_and_is_found_in_the_registry() {
         books.registry().announce("127.0.0.1", 8080, "1", List.of());
 
-        patiently()
-                .ignoreException(ExecutionException.class)
+        await().ignoreException(ExecutionException.class)
                 .until(
                         () -> books.ask(WHEN, new Paid("A-1"), Duration.ofSeconds(5))
                                 .get(),
                         Instant.EPOCH::equals);
-        patiently()
-                .untilAsserted(() -> assertThat(books.registry().instances())
-                        .extracting(it -> it.service())
-                        .containsExactly("books"));
+        await().untilAsserted(() -> assertThat(books.registry().instances())
+                .extracting(it -> it.service())
+                .containsExactly("books"));
     }
 
     @Test
@@ -179,9 +176,5 @@ class AdministeredIT {
             channel.basicPublish("", "books.events", structured, event.getBytes(StandardCharsets.UTF_8));
             channel.waitForConfirmsOrDie();
         }
-    }
-
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(1));
     }
 }

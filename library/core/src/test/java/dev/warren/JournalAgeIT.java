@@ -1,6 +1,5 @@
 package dev.warren;
 
-import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,7 +28,7 @@ class JournalAgeIT {
         workshop.publish(new Job("first"));
         Instant after = Instant.now();
 
-        await().atMost(ofMinutes(1)).until(() -> !Double.isNaN(age.value()));
+        await().until(() -> !Double.isNaN(age.value()));
 
         long least = Duration.between(after, Instant.now()).toSeconds() - 1;
         assertThat(age.value())

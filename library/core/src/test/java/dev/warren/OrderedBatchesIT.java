@@ -1,6 +1,5 @@
 package dev.warren;
 
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -45,7 +44,7 @@ class OrderedBatchesIT {
     }
 
     private void awaitInOrder(int subjects, int numbers) throws SQLException {
-        List<String> done = await().atMost(ofMinutes(1)).until(workshop::done, it -> it.size() == subjects * numbers);
+        List<String> done = await().until(workshop::done, it -> it.size() == subjects * numbers);
         for (int subject = 0; subject < subjects; subject++) {
             String prefix = "s" + subject + " ";
             assertThat(done)

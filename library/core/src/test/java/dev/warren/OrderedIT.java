@@ -13,14 +13,12 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +55,7 @@ class OrderedIT {
                 .publishes(Booked.class, Closed.class, Renamed.class)
                 .start();
         publish(new Booked("old", 1));
-        patiently().until(() -> count(accounts, "outbox") == 0);
+        await().until(() -> count(accounts, "outbox") == 0);
         statements = statements();
         second = statements();
     }
@@ -76,7 +74,7 @@ class OrderedIT {
         publish(new Renamed("ada"), new Booked("ada", 2), new Closed("ada", 3), new Booked("bob", 1));
 
         awaitLines("bob", 1);
-        patiently().until(() -> count(lines, "held_events") == 2);
+        await().until(() -> count(lines, "held_events") == 2);
         assertThat(lines("ada")).isEmpty();
         assertThat(statements.heldEvents().awaited(10))
                 .extracting(it -> it.event().toString())
@@ -91,7 +89,7 @@ class OrderedIT {
     void nobody_waits_for_what_is_discarded() throws Exception {
         var first = park(new Booked("eve", 1));
         publish(new Booked("eve", 2));
-        patiently().until(() -> count(lines, "held_events") == 1);
+        await().until(() -> count(lines, "held_events") == 1);
 
         statements.deadLetters().discard(first.id(), "a mistake", "somebody");
         statements.deadLetters().discard(park(new Booked("eve", 3)).id(), "another", "somebody");
@@ -107,7 +105,7 @@ class OrderedIT {
         statements.deadLetters().restore(letter.id(), "somebody");
 
         publish(new Booked("ida", 2));
-        patiently().until(() -> count(lines, "held_events") == 1);
+        await().until(() -> count(lines, "held_events") == 1);
         failing.clear();
         statements.deadLetters().redrive(letter.id(), false, "somebody");
 
@@ -129,7 +127,7 @@ class OrderedIT {
         });
         publish(new Booked("lost", 2));
 
-        var awaited = patiently().until(() -> statements.heldEvents().awaited(10), it -> !it.isEmpty());
+        var awaited = await().until(() -> statements.heldEvents().awaited(10), it -> !it.isEmpty());
         statements.heldEvents().skip(awaited.getFirst().event());
 
         awaitLines("lost", 2);
@@ -155,7 +153,7 @@ class OrderedIT {
                         .catchesUp()
                         .on(Booked.class, (booked, transaction) -> handled.add(booked))
                         .start()) {
-            patiently().until(() -> handled.contains(new Booked("old", 1)) && audit.isReady());
+            await().until(() -> handled.contains(new Booked("old", 1)) && audit.isReady());
         }
     }
 
@@ -186,8 +184,8 @@ class OrderedIT {
     private DeadLetter park(Booked event) throws SQLException {
         failing.add(event);
         publish(event);
-        return patiently()
-                .until(() -> statements.deadLetters().list(Filter.PARKED, Optional.empty(), 1), it -> !it.isEmpty())
+        return await().until(
+                        () -> statements.deadLetters().list(Filter.PARKED, Optional.empty(), 1), it -> !it.isEmpty())
                 .getFirst();
     }
 
@@ -201,7 +199,7 @@ class OrderedIT {
     }
 
     private void awaitLines(String account, Integer... numbers) {
-        patiently().untilAsserted(() -> assertThat(lines(account)).containsExactly(numbers));
+        await().untilAsserted(() -> assertThat(lines(account)).containsExactly(numbers));
     }
 
     private List<Integer> lines(String account) throws SQLException {
@@ -215,9 +213,5 @@ class OrderedIT {
     private static long count(DataSource database, String table) throws SQLException {
         return Sql.select(database, "select count(*) from " + table, row -> row.number("count"))
                 .getFirst();
-    }
-
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(1));
     }
 }

@@ -78,8 +78,8 @@ class WarrenIT {
                 .publishes(ParcelSent.class)
                 .on(OrderPlaced.class, (order, transaction) -> pack(order))
                 .start();
-        shop.awaitBroker(Duration.ofMinutes(1));
-        dispatch.awaitBroker(Duration.ofMinutes(1));
+        shop.awaitBroker(Await.LIMIT);
+        dispatch.awaitBroker(Await.LIMIT);
     }
 
     private static void inTransaction(Sql.Work<?> work) throws SQLException {

@@ -5,6 +5,7 @@ import static dev.warren.messaging.database.Table.fixed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Warren;
+import dev.warren.local.Await;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.States;
@@ -83,7 +84,7 @@ class TripsIT {
                 .broker(broker)
                 .on(TripCancelled.class, (event, transaction) -> cancelled.complete(event.trip()))
                 .start()) {
-            hotel.awaitBroker(Duration.ofMinutes(1));
+            hotel.awaitBroker(Await.LIMIT);
             try (var saga = Trips.trips()
                     .database(trips)
                     .broker(broker)
@@ -91,7 +92,8 @@ class TripsIT {
                 assertThat(saga.commands().submit(new Book(trip)).get().deadline())
                         .isNotNull();
 
-                assertThat(cancelled.get(1, TimeUnit.MINUTES)).isEqualTo(trip);
+                assertThat(cancelled.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                        .isEqualTo(trip);
             }
         }
     }

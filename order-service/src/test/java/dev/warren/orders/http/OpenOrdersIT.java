@@ -42,11 +42,10 @@ class OpenOrdersIT {
             taken.forEach(order -> assertThat(service.cancel(order).status()).isEqualTo(202));
             await().until(() -> place(service).status() == 202);
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> place(service).status() == 503);
+            await().until(() -> place(service).status() == 503);
             Changes.append(settings, new Change(Instant.now(), "ada", null, "orders.credit-deadline", "2h", null));
             Changes.append(settings, new Change(Instant.now(), "ada", null, "orders.open-limit", "100000", null));
-            String order = await().atMost(Duration.ofMinutes(1))
-                    .until(() -> place(service), it -> it.status() == 202)
+            String order = await().until(() -> place(service), it -> it.status() == 202)
                     .id();
             assertThat(Instant.parse(service.get("/orders/" + order)
                             .json()

@@ -44,7 +44,6 @@ public abstract class ProviderContract {
 
     protected static <T> T certain(Callable<T> call) {
         return await().pollDelay(Duration.ZERO)
-                .atMost(Duration.ofMinutes(1))
                 .ignoreException(OutcomeUnknownException.class)
                 .until(call, it -> true);
     }

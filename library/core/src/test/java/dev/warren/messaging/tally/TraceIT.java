@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import io.opentelemetry.api.baggage.Baggage;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +44,7 @@ class TraceIT {
             try (var inTrace = Traces.span(trace).makeCurrent()) {
                 service.command(new TallyInput.AddUnknown(tally));
             }
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> world.totals(tally).contains(3L + 7));
+            await().until(() -> world.totals(tally).contains(3L + 7));
             assertThat(world.witness.about(tally)).allSatisfy(it -> {
                 assertThat(it.header("baggage")).isEqualTo("number=7");
                 assertThat(it.header("tracestate")).contains("a=1,b=2");

@@ -166,9 +166,7 @@ class RulesTest {
 
     private static int stalled(AtomicInteger megabytes) {
         var before = new AtomicInteger(-1);
-        return await().pollInterval(Duration.ofMillis(300))
-                .atMost(Duration.ofMinutes(1))
-                .until(megabytes::get, now -> before.getAndSet(now) == now);
+        return await().pollInterval(Duration.ofMillis(300)).until(megabytes::get, now -> before.getAndSet(now) == now);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.warren.spring.chained;
 
-import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,7 +109,7 @@ class ChainedCommitsIT {
                             IntStream.range(0, MESSAGES).forEach(it -> warren.publish(new Sale("sale " + it, it))));
 
             String written = "select number from sales where writer = ? order by number";
-            await().atMost(ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(jdbc.queryForList("select id from dead_letters")).hasSize(MESSAGES / 5);
                 assertThat(jdbc.queryForList(written, Integer.class, "listener"))
                         .isEqualTo(endingIn(Set.of(0, 1, 2, 3, 5, 6, 8, 9)));

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Event;
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.spring.WarrenListener;
 import dev.warren.spring.WarrenTemplate;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -96,19 +96,19 @@ class MovingInIT {
             var tables = shop.getBean(JdbcTemplate.class);
             var transactions = shop.getBean(TransactionTemplate.class);
             String unfinished = "select status from event_publication where completion_date is null";
-            var patiently = await().atMost(Duration.ofMinutes(1));
             tables.execute("create table parcels (item text)");
             transactions.executeWithoutResult(it -> shop.publishEvent(new OrderPlaced("before")));
-            patiently.until(() -> tables.queryForList(unfinished, String.class), List.of("FAILED")::equals);
+            await().until(() -> tables.queryForList(unfinished, String.class), List.of("FAILED")::equals);
 
             transactions.executeWithoutResult(
                     it -> shop.getBean(WarrenTemplate.class).publish(new OrderPlaced("after")));
             shop.getBean(IncompleteEventPublications.class).resubmitIncompletePublications(any -> true);
 
-            patiently.until(() -> tables.queryForList(unfinished).isEmpty());
-            patiently.untilAsserted(() -> assertThat(tables.queryForList("select * from parcels", String.class))
+            await().until(() -> tables.queryForList(unfinished).isEmpty());
+            await().untilAsserted(() -> assertThat(tables.queryForList("select * from parcels", String.class))
                     .containsExactlyInAnyOrder("before", "after"));
-            assertThat(Packing.OVERHEARD.get(1, TimeUnit.MINUTES)).isEqualTo("{\"item\":\"after\"}");
+            assertThat(Packing.OVERHEARD.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo("{\"item\":\"after\"}");
         }
     }
 }

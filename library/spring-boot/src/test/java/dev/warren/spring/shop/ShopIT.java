@@ -14,10 +14,8 @@ import dev.warren.spring.WarrenTemplate;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,7 +137,7 @@ class ShopIT {
         assertThatThrownBy(() -> orders.place("")).hasMessage("an order of nothing");
         UUID order = orders.place("book");
 
-        patiently().until(() -> isPacked(order));
+        await().until(() -> isPacked(order));
         assertThat(tables.queryForList("select item from parcels where item in ('', 'book')", String.class))
                 .containsExactly("book");
         var health = application.getBean("warrenHealthIndicator", HealthIndicator.class);
@@ -153,7 +151,7 @@ class ShopIT {
         tables.update("insert into parcels (item) values ('pen')");
         UUID order = orders.place("pen");
 
-        patiently().until(() -> warren.deadLetters().parked() == 1);
+        await().until(() -> warren.deadLetters().parked() == 1);
         assertThat(isPacked(order)).isFalse();
         var letter =
                 warren.deadLetters().list(Filter.PARKED, Optional.empty(), 10).getFirst();
@@ -165,7 +163,7 @@ class ShopIT {
         assertThat(isPacked(order)).isFalse();
 
         warren.deadLetters().redrive(letter.id(), false, "somebody");
-        patiently().until(() -> isPacked(order));
+        await().until(() -> isPacked(order));
     }
 
     @Test
@@ -178,9 +176,5 @@ class ShopIT {
     private static boolean isPacked(UUID order) {
         return Boolean.TRUE.equals(
                 tables.queryForObject("select packed from orders where id = ?", Boolean.class, order));
-    }
-
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(1));
     }
 }
