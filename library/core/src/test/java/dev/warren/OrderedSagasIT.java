@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Order;
 import dev.warren.Workshop.Step;
+import dev.warren.local.TestSeed;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -69,8 +70,7 @@ class OrderedSagasIT {
 
     @Test
     void starts_updates_replies_and_cancellations_are_applied_in_order_by_one_instance_and_by_two() throws Exception {
-        long seed = Long.getLong("warren.seed", 1);
-        System.out.println("-Dwarren.seed=" + seed);
+        long seed = TestSeed.of(OrderedSagasIT.class);
         Warren warren = start();
         try (var queues = new Queues(workshop)) {
             warren.pause("saga.draft");

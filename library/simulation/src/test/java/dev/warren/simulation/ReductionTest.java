@@ -9,6 +9,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class ReductionTest {
 
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = TestSeed.of(ReductionTest.class);
 
     record Refused(String sale) {}
 
@@ -128,7 +129,6 @@ class ReductionTest {
 
     /** A short run takes one case of each shape. */
     private static List<Case> cases() {
-        System.out.println("ReductionTest runs with -Dwarren.seed=" + SEED);
         var random = new Random(SEED);
         var all = new ArrayList<Case>();
         for (Shape shape : Shape.values()) {

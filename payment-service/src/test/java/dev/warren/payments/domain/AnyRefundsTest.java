@@ -4,6 +4,7 @@ import static dev.warren.payments.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.PaymentEvent;
+import dev.warren.local.TestSeed;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.payments.Fixtures;
@@ -34,12 +35,13 @@ class AnyRefundsTest {
 
     @Test
     void never_more_goes_back_than_was_taken_and_after_a_cancellation_all_of_it() {
-        for (int seed = 0; seed < 2_000; seed++) {
+        long first = TestSeed.of(AnyRefundsTest.class, 0);
+        for (long seed = first; seed < first + 2_000; seed++) {
             new AnyRefundsTest().live(seed);
         }
     }
 
-    private void live(int seed) {
+    private void live(long seed) {
         var random = new Random(seed);
         for (int step = 0; step < 30; step++) {
             var all = List.copyOf(atProvider.values());

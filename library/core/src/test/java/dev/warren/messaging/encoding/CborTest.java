@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.TestSeed;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class CborTest {
 
     @Test
     void any_bytes_are_read_or_refused_in_our_words() {
-        var random = new Random(1);
+        var random = new Random(TestSeed.of(CborTest.class));
         for (int i = 0; i < 20_000; i++) {
             byte[] body = new byte[random.nextInt(12)];
             random.nextBytes(body);

@@ -2,6 +2,7 @@ package dev.warren.messaging.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
@@ -17,7 +18,7 @@ class RateLimitTest {
 
     @Test
     void a_call_is_refused_exactly_if_the_period_before_it_is_full() {
-        long seed = Long.getLong("warren.seed", 1);
+        long seed = TestSeed.of(RateLimitTest.class);
         var random = new Random(seed);
         var starts = new ArrayList<Long>();
         for (int i = 0; i < 2_000; i++) {

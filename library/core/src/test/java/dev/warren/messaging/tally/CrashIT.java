@@ -3,6 +3,7 @@ package dev.warren.messaging.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.TestSeed;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.tally.TallyInput.AddLater;
 import java.time.Duration;
@@ -61,7 +62,7 @@ class CrashIT {
 
     @Test
     void a_kill_at_any_moment_under_load_loses_nothing_and_counts_nothing_twice() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.of(CrashIT.class);
         var random = new Random(seed);
         ask(100);
         for (int kill = 1; kill <= 2; kill++) {

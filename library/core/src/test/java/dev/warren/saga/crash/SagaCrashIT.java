@@ -10,6 +10,7 @@ import dev.warren.local.Await;
 import dev.warren.local.Jvm;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.TestSeed;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.database.Sql;
@@ -55,7 +56,7 @@ class SagaCrashIT {
             ? List.copyOf(EnumSet.complementOf(EnumSet.of(EFFECT_UNANSWERED)))
             : List.of(AFTER_CALLERS_COMMIT, AFTER_COMMIT, AFTER_DEADLINE_COMMIT, AFTER_EFFECT);
 
-    private final long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
+    private final long seed = TestSeed.of(SagaCrashIT.class);
     private final Random random = new Random(seed);
     private final List<Instance> running = new ArrayList<>();
     private final TestDatabase agencyDatabase = TestDatabase.fresh();
@@ -85,7 +86,6 @@ class SagaCrashIT {
 
     @Test
     void every_saga_ends_completed_or_fully_compensated_and_its_final_event_takes_effect_once() throws Exception {
-        log.info("Repeat this run with -Dwarren.seed={}", seed);
         Sql.transact(agency, it -> Sql.update(it, Agency.TABLES));
         var provider = new Participants(participants);
         String broker = vhost.amqpUri().toString();

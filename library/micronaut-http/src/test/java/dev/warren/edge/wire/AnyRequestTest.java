@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Wire;
+import dev.warren.local.TestSeed;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
@@ -101,10 +102,9 @@ class AnyRequestTest {
         assertThat(answered("500")).isEqualTo(failures);
     }
 
-    /** Other ones with {@code -Dwarren.seed=2}. */
     @Test
     void a_mangled_request_is_answered_or_hung_up_on() {
-        long seed = Long.getLong("warren.seed", 1);
+        long seed = TestSeed.of(AnyRequestTest.class);
         var random = new Random(seed);
         for (int i = 0; i < 400; i++) {
             int start = random.nextInt(GOOD.length());

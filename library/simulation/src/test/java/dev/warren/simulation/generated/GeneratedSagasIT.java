@@ -2,6 +2,7 @@ package dev.warren.simulation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.simulation.SagaVerifier;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,12 +31,11 @@ class GeneratedSagasIT {
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
     private static final int ROUNDS_AT_ONCE = 5;
 
-    private final long seed = Long.getLong("warren.seed", 1);
+    private final long seed = TestSeed.of(GeneratedSagasIT.class);
     private final Report report = new Report();
 
     @Test
     void every_accepted_saga_ends_as_its_participants_tables_say() throws Exception {
-        System.out.printf("Repeat this run with -Dwarren.seed=%s%n", seed);
         var rounds = new ArrayList<Future<?>>();
         try (var threads = Executors.newFixedThreadPool(ROUNDS_AT_ONCE)) {
             for (long round = seed; round < seed + ROUNDS; round++) {

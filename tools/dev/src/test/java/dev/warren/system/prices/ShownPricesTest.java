@@ -2,6 +2,7 @@ package dev.warren.system.prices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.system.prices.LibreOffice.Shown;
 import dev.warren.system.prices.RawWorkbook.Value;
 import dev.warren.system.prices.Table.Cell;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the reader with what LibreOffice shows for generated cells, as recorded from version 7.4. With
- * {@code -Dwarren.libreoffice=CELLS}, it asks the installed LibreOffice about new cells instead, and writes a new
- * recording to {@code target}. {@code -Dwarren.seed} repeats such a run.
+ * {@code -Dwarren.libreoffice=CELLS}, it asks the installed LibreOffice about generated cells instead, and writes a new
+ * recording to {@code target}. {@code -Dwarren.long=true} or {@code -Dwarren.seed} generates other cells.
  */
 class ShownPricesTest {
     private static final String RECORDING = "shown-by-libreoffice.tsv";
@@ -49,8 +50,7 @@ class ShownPricesTest {
                     .map(Shown::parse)
                     .toList();
         } else {
-            long seed = Long.getLong("warren.seed", new Random().nextInt(1_000_000));
-            System.out.println("Cells for LibreOffice with -Dwarren.seed=" + seed);
+            long seed = TestSeed.of(ShownPricesTest.class);
             var office = new LibreOffice(folder);
             List<Value> generated = new GeneratedCells(new Random(seed)).next(count);
             Path saved = office.calculate(generated);

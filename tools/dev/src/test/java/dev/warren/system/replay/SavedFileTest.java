@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.LocalException;
+import dev.warren.local.TestSeed;
 import dev.warren.local.fixtures.Flow;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -174,7 +175,7 @@ class SavedFileTest {
 
     @Test
     void whatever_a_file_holds_it_is_read_or_refused_with_its_name() throws IOException {
-        var random = new Random(1);
+        var random = new Random(TestSeed.of(SavedFileTest.class));
         byte[] flow = FLOW.getBytes(UTF_8);
         int refused = 0;
         for (int i = 0; i < 3_000; i++) {

@@ -3,6 +3,7 @@ package dev.warren.system.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.warren.local.TestSeed;
 import java.time.Instant;
 import java.util.Random;
 import java.util.UUID;
@@ -70,7 +71,7 @@ class TypedTest {
 
     @Test
     void whatever_is_typed_it_is_understood_or_refused() {
-        var random = new Random(1);
+        var random = new Random(TestSeed.of(TypedTest.class));
         for (String right : new String[] {ID.toString(), TIME.toString()}) {
             for (int i = 0; i < 20_000; i++) {
                 var typed = new StringBuilder(right);

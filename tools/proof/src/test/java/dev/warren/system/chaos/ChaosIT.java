@@ -2,6 +2,7 @@ package dev.warren.system.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.system.chaos.Schedule.Plan;
 import dev.warren.system.launcher.Guests;
 import dev.warren.system.rig.BesideTheSharedRig;
@@ -15,12 +16,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The short form of {@code ./warren chaos}: a schedule that is always the same. */
+/** The short form of {@code ./warren chaos}: the schedule is always the same, except in a long run. */
 @BesideTheSharedRig
 @Tag("slow")
 class ChaosIT {
 
-    private static final long SEED = 20261121;
+    private static final long SEED = TestSeed.of(ChaosIT.class, 20261121);
     private static final int FAULTS =
             Boolean.getBoolean("warren.long") ? Kind.Menu.SHORT.kinds().size() : 6;
 

@@ -2,6 +2,7 @@ package dev.warren.system.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.messaging.FailPoint;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
@@ -10,7 +11,6 @@ import dev.warren.system.rig.Site;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class CrashMatrixIT {
 
     @Test
     void a_crash_at_any_point_breaks_no_invariant() throws Exception {
-        long seed = ThreadLocalRandom.current().nextLong(1, 1_000_000);
+        long seed = TestSeed.of(CrashMatrixIT.class);
         var matrix = new CrashMatrix(1, seed, QUIET);
         var test = Site.ofTest("crash-matrix");
         var site = new Site(test.project(), test.folder(), test.programs(), CrashMatrix.ENVIRONMENT);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.TestClient.Unread;
+import dev.warren.local.TestSeed;
 import dev.warren.system.node.NodePrograms;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
@@ -45,7 +46,7 @@ class ContractIT {
     private static final Logger log = LoggerFactory.getLogger(ContractIT.class);
     private static final int REQUESTS = Integer.getInteger("warren.requests", 20);
     private static final int MORE_TRIES = 1000;
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = TestSeed.of(ContractIT.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.Channel;
 import dev.warren.local.Await;
+import dev.warren.local.TestSeed;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.inputs.BadMessages.BadMessage;
 import dev.warren.system.inputs.BadRequests.BadRequest;
@@ -55,7 +56,7 @@ class BadInputsIT {
 
     private static final Logger log = LoggerFactory.getLogger(BadInputsIT.class);
     private static final int INPUTS = Integer.getInteger("warren.bad-inputs", 3_000);
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = TestSeed.of(BadInputsIT.class);
     private static final int AT_A_TIME = 16;
 
     /** Between two healthy orders. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.local.Await;
+import dev.warren.local.TestSeed;
 import dev.warren.system.rig.Trouble.Direction;
 import dev.warren.system.rig.Trouble.Reply;
 import java.io.IOException;
@@ -100,7 +101,8 @@ class TcpProxyTest {
 
     @Test
     void a_delay_holds_every_piece_back() throws Exception {
-        proxy.trouble(Trouble.delay(Duration.ofMillis(150), Duration.ofMillis(10), new Random(1)));
+        proxy.trouble(Trouble.delay(
+                Duration.ofMillis(150), Duration.ofMillis(10), new Random(TestSeed.of(TcpProxyTest.class))));
         try (var pair = connect()) {
             long start = System.nanoTime();
             pair.clientSays("ping");

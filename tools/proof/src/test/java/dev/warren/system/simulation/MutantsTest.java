@@ -2,6 +2,7 @@ package dev.warren.system.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import dev.warren.system.simulation.Life.Seeds;
 import java.util.TreeSet;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,12 +16,14 @@ class MutantsTest {
     /** Most mistakes show in the first few; one that takes a crash at the right moment in one of some fifty. */
     private static final int MOST_WORLDS = 2_000;
 
+    private static final long SEED = TestSeed.of(MutantsTest.class, 17);
+
     @ParameterizedTest
     @EnumSource
     void every_mistake_is_noticed(Mutant mutant) {
         var coverage = new Coverage();
         for (int world = 0; world < MOST_WORLDS; world++) {
-            long seed = Seeds.of(17, world);
+            long seed = Seeds.of(SEED, world);
             var life = Life.of(seed, mutant.parts(), coverage);
             if (!life.violations().isEmpty()) {
                 var invariants = new TreeSet<>(

@@ -2,6 +2,7 @@ package dev.warren.system.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SimulationTest {
 
     private static final int INTERLEAVINGS = SampleSize.of(20_000);
-    private static final long SEED = 17;
+    private static final long SEED = TestSeed.of(SimulationTest.class, 17);
 
     @Test
     void thousands_of_interleavings_break_nothing() {

@@ -2,6 +2,7 @@ package dev.warren.versions.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.TestSeed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -15,11 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialTest {
     private static final boolean LONG = Boolean.getBoolean("warren.long");
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = TestSeed.of(DifferentialTest.class);
 
     @Test
     void moving_from_spring_amqp_changes_no_result_silently(@TempDir Path folder) throws Exception {
-        System.out.println("warren.seed=" + SEED);
         List<Scenario> scenarios = Scenario.generate(LONG ? 60 : 24, SEED);
         var counts = new EnumMap<Verdict, Integer>(Verdict.class);
         var wrong = new ArrayList<String>();

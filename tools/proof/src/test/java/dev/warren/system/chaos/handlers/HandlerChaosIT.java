@@ -6,6 +6,7 @@ import dev.warren.local.Folders;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.TestSeed;
 import dev.warren.local.TestTool;
 import dev.warren.system.rig.BesideTheSharedRig;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HandlerChaosIT {
 
-    private static final long SEED = 7;
+    private static final long SEED = TestSeed.of(HandlerChaosIT.class, 7);
 
     @Test
     void misbehaving_handlers_lose_and_repeat_nothing_through_crashes_and_a_fail_over() throws Exception {

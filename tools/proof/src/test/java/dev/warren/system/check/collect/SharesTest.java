@@ -4,6 +4,7 @@ import static dev.warren.system.check.Tampered.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.warren.local.TestSeed;
 import dev.warren.system.check.Books.Order;
 import dev.warren.system.check.Break;
 import dev.warren.system.check.Checker;
@@ -92,7 +93,7 @@ class SharesTest {
     @Test
     void more_rows_than_are_held_come_back_in_order_and_equal_ones_as_they_came() {
         record Row(int key, int number) {}
-        var random = new Random(1);
+        var random = new Random(TestSeed.of(SharesTest.class));
         var rows = Stream.iterate(0, number -> number + 1)
                 .limit(100_001)
                 .map(number -> new Row(random.nextInt(1_000), number))
