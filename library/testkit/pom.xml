@@ -113,6 +113,14 @@
             <scope>provided</scope>
         </dependency>
 
+        <!-- Only for PropertySeeds. -->
+        <dependency>
+            <groupId>net.jqwik</groupId>
+            <artifactId>jqwik-api</artifactId>
+            <version>${jqwik.version}</version>
+            <scope>provided</scope>
+        </dependency>
+
         <!-- Only for MigratedDatabase: whoever has migrations has them. -->
         <dependency>
             <groupId>com.zaxxer</groupId>

@@ -96,7 +96,9 @@ class TestCommandIT {
 
         assertThat(run(1, "AppTest")).contains("COMPILATION ERROR", "Base.java", "NO_TESTS_RAN");
         assertThat(run(1, "OtherTest")).startsWith("NO_SUCH_TEST: there is no test class 'OtherTest'");
-        assertThat(run(1, "other")).startsWith("NO_SUCH_TEST: there is no module 'other'").contains("app base");
+        assertThat(run(1, "other"))
+                .startsWith("NO_SUCH_TEST: there is no module 'other'")
+                .contains("app base");
     }
 
     private String run(int exitCode, String name) {

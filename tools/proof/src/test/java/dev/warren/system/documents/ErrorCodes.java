@@ -34,8 +34,13 @@ final class ErrorCodes {
             "dev.warren.messaging.recovery.Gap$Cause",
             "dev.warren.messaging.requests.RequestException$Reason");
 
-    private static final List<String> SCRIPTS =
-            List.of("warren", "deploy/docker/refuse-downgrade", "tools/build-release", "tools/check-guarantees", "tools/find-tests", "tools/test-report");
+    private static final List<String> SCRIPTS = List.of(
+            "warren",
+            "deploy/docker/refuse-downgrade",
+            "tools/build-release",
+            "tools/check-guarantees",
+            "tools/find-tests",
+            "tools/test-report");
 
     private ErrorCodes() {}
 
