@@ -4,82 +4,110 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares values by their fields, because an application's data and requests need not have {@code equals}. */
+/** Compares values by their fields, because a request may have no {@code equals}, or one that compares only an id. */
 final class Contents {
 
-    /** The objects whose comparison has begun, so that a cycle of references ends. */
-    private final Map<Object, Object> visited = new IdentityHashMap<>();
+    /** The objects that are being compared, so that a cycle of references ends. */
+    private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private Contents() {}
 
-    /** Returns false also if a field cannot be read. */
+    /** A value whose fields cannot be read, such as one of the JDK, is compared with {@code equals}. */
     static boolean areSame(@Nullable Object one, @Nullable Object other) {
-        return Objects.equals(one, other) || new Contents().same(one, other);
-    }
-
-    /** Returns whether all fields that were not null have kept their values. */
-    static boolean onlyFillsNulls(Object before, Object after) {
-        return allFields(before, after, (earlier, later) -> earlier == null || areSame(earlier, later));
+        return new Contents().same(one, other);
     }
 
     @SuppressWarnings("ReferenceEquality")
     private boolean same(@Nullable Object one, @Nullable Object other) {
-        if (one == null || other == null) {
+        if (one == other || one == null || other == null) {
             return one == other;
         }
-        if (Objects.deepEquals(one, other) || visited.put(one, other) == other) {
+        if (!open.add(one)) {
             return true;
         }
-        List<?> ones = elements(one);
-        List<?> others = elements(other);
-        if (ones == null || others == null) {
-            return allFields(one, other, this::same);
+        try {
+            List<?> ones = parts(one);
+            List<?> others = parts(other);
+            if (ones == null || others == null) {
+                return one.equals(other);
+            }
+            boolean areContainers = isContainer(one) && isContainer(other);
+            if (ones.size() != others.size() || (!areContainers && one.getClass() != other.getClass())) {
+                return false;
+            }
+            return one instanceof Set || one instanceof Map
+                    ? sameInAnyOrder(ones, others)
+                    : IntStream.range(0, ones.size()).allMatch(i -> same(ones.get(i), others.get(i)));
+        } finally {
+            open.remove(one);
         }
-        return ones.size() == others.size()
-                && IntStream.range(0, ones.size()).allMatch(i -> same(ones.get(i), others.get(i)));
     }
 
-    /** Returns what a container of the JDK holds, whose fields cannot be read, or null for any other value. */
-    private static @Nullable List<?> elements(Object value) {
+    private boolean sameInAnyOrder(List<?> ones, List<?> others) {
+        var unmatched = new LinkedList<>(others);
+        for (Object one : ones) {
+            for (var candidates = unmatched.iterator(); candidates.hasNext(); ) {
+                if (same(one, candidates.next())) {
+                    candidates.remove();
+                    break;
+                }
+            }
+        }
+        return unmatched.isEmpty();
+    }
+
+    private static boolean isContainer(Object value) {
+        return value instanceof Collection || value instanceof Map;
+    }
+
+    /** Returns the elements or the fields of a value, or null if they cannot be read. */
+    private static @Nullable List<?> parts(Object value) {
         return switch (value) {
             case Collection<?> it -> new ArrayList<>(it);
-            case Map<?, ?> it -> List.of(it.keySet(), it.values());
+            case Map<?, ?> it ->
+                it.entrySet().stream()
+                        .map(entry -> Arrays.asList(entry.getKey(), entry.getValue()))
+                        .toList();
             case Optional<?> it -> it.stream().toList();
             default ->
                 value.getClass().isArray()
                         ? IntStream.range(0, Array.getLength(value))
                                 .mapToObj(i -> Array.get(value, i))
                                 .toList()
-                        : null;
+                        : fields(value);
         };
     }
 
-    private static boolean allFields(Object one, Object other, BiPredicate<@Nullable Object, @Nullable Object> holds) {
-        if (one.getClass() != other.getClass()) {
-            return false;
+    private static @Nullable List<?> fields(Object value) {
+        // An application may open the JDK to reflection, but its fields include caches.
+        if (value.getClass().getName().startsWith("java.")) {
+            return null;
         }
+        var values = new ArrayList<@Nullable Object>();
         try {
-            for (Class<?> type = one.getClass(); type != null; type = type.getSuperclass()) {
+            for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
                 for (Field field : type.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers())
-                            && !(field.trySetAccessible() && holds.test(field.get(one), field.get(other)))) {
-                        return false;
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        field.trySetAccessible();
+                        values.add(field.get(value));
                     }
                 }
             }
-            return true;
-        } catch (IllegalAccessException cannotCompare) {
-            return false;
+            return values;
+        } catch (IllegalAccessException notOpenToWarren) {
+            return null;
         }
     }
 }

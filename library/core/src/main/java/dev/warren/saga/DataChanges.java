@@ -6,6 +6,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Changes the data of an instance without changing what its steps have requested. A step gets a {@link Snapshots
  * snapshot} of the data only when a change concerns it. The items of a list get theirs together and share them, so the
  * stored state does not grow with the square of their number.
- *
- * <p>A compensation sees the reply of its own step, and every other change that leaves its step's request unchanged.
  */
 @SuppressWarnings("ReferenceEquality") // a version of the data is identified by its object
 record DataChanges<T>(Instance<T> saga) {
@@ -30,8 +30,30 @@ record DataChanges<T>(Instance<T> saga) {
         saga.set(step, state.with(state.snapshots().withRequest(saga.execution.copy(saga.data()))));
     }
 
+    /** A compensation sees the replies of its own step, and those of others that do not change its step's request. */
     void reply(Step<T> source, UnaryOperator<T> function) {
+        if (!saga.hasUpdates() || source.compensation() == null) {
+            change(source, true, function);
+            return;
+        }
+        T requested = saga.execution.copy(dataForCompensation(source, saga.data()));
         change(source, true, function);
+        if (!requests().areSame(source.action(), requested, dataForCompensation(source, saga.data()))) {
+            keepDataBeforeReply(source, requested);
+        }
+    }
+
+    /** The items of a list share the data from before the first of their replies. */
+    private void keepDataBeforeReply(Step<T> step, T data) {
+        Object earliest = saga.defined().stream()
+                .filter(it -> it.name().equals(StepNames.base(step.name())))
+                .flatMap(it -> saga.occurrences(it).stream())
+                .map(it -> saga.get(it).snapshots().beforeReply())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        StepState state = saga.get(step);
+        saga.set(step, state.with(state.snapshots().withBeforeReply(or(earliest, data))));
     }
 
     /** The timeout of a step counts as the reply of another step. */
@@ -39,34 +61,37 @@ record DataChanges<T>(Instance<T> saga) {
         change(source, false, function);
     }
 
-    /** @param after what the function has returned for a copy of the current data */
+    /**
+     * A compensation sees an update only if its step's request provably stays the same.
+     *
+     * @param after what the function has returned for a copy of the current data
+     */
     void update(T after, UnaryOperator<T> function) {
         T before = saga.data();
         saga.data(after);
-        passOn(concerned(null), null, false, before, function);
+        var results = results(before, function);
+        for (List<Step<T>> steps : concerned(null)) {
+            boolean isSeen = steps.stream().allMatch(it -> keepsRequest(it, before, results));
+            protect(steps, null, before, data -> isSeen ? results.apply(data).orElse(data) : data);
+        }
+    }
+
+    private boolean keepsRequest(Step<T> step, T before, Function<T, Optional<T>> results) {
+        T requested = or(saga.get(step).snapshots().beforeReply(), dataForCompensation(step, before));
+        return step.compensation() == null
+                || results.apply(requested)
+                        .filter(updated -> requests().areSame(step.action(), requested, updated))
+                        .isPresent();
     }
 
     private void change(Step<T> source, boolean isReply, UnaryOperator<T> function) {
         List<List<Step<T>>> concerned = concerned(isReply ? source : null);
         T before = saga.data();
         saga.data(function.apply(concerned.isEmpty() ? before : saga.execution.copy(before)));
-        passOn(concerned, source, isReply, before, function);
-    }
-
-    /** Applies a change of the current data to the data of each compensation that sees it. */
-    private void passOn(
-            List<List<Step<T>>> concerned,
-            @Nullable Step<T> source,
-            boolean isReply,
-            T before,
-            UnaryOperator<T> function) {
-        Map<T, T> changed = new IdentityHashMap<>();
-        changed.put(before, saga.data());
-        UnaryOperator<T> next = data -> changed.computeIfAbsent(
-                data, it -> or(Requests.<T>orNull(() -> function.apply(saga.execution.copy(it))), it));
+        var results = results(before, function);
+        UnaryOperator<T> next = data -> results.apply(data).orElse(data);
         for (List<Step<T>> steps : concerned) {
             boolean isOwn = isReply
-                    && source != null
                     && StepNames.base(source.name())
                             .equals(StepNames.base(steps.getFirst().name()));
             boolean isSeen = isOwn || steps.stream().noneMatch(it -> changesWhatIsUndone(it, before, next));
@@ -74,9 +99,21 @@ record DataChanges<T>(Instance<T> saga) {
         }
     }
 
+    /** Applies the function that has just changed the data once to each version. The result is empty if it throws. */
+    private Function<T, Optional<T>> results(T before, UnaryOperator<T> function) {
+        Map<T, Optional<T>> results = new IdentityHashMap<>();
+        results.put(before, Optional.of(saga.data()));
+        return data -> results.computeIfAbsent(
+                data, it -> Optional.ofNullable(Requests.<T>orNull(() -> function.apply(saga.execution.copy(it)))));
+    }
+
     private boolean changesWhatIsUndone(Step<T> step, T before, UnaryOperator<T> next) {
-        T data = or(saga.get(step).snapshots().compensation(), before);
+        T data = dataForCompensation(step, before);
         return step.compensation() != null && requests().mayContradict(step.action(), data, next.apply(data));
+    }
+
+    private T dataForCompensation(Step<T> step, T current) {
+        return or(saga.get(step).snapshots().compensation(), current);
     }
 
     /** Returns, for each step of the definition, its occurrences that may still send something. */
@@ -105,12 +142,11 @@ record DataChanges<T>(Instance<T> saga) {
         var requestData = new ArrayList<@Nullable T>();
         for (Step<T> step : steps) {
             StepState state = saga.get(step);
-            T undone = or(state.snapshots().compensation(), before);
+            T undone = dataForCompensation(step, before);
             T undoneNext = step.compensation() == null ? saga.data() : forCompensation.apply(undone);
             saga.set(
                     step,
-                    state.with(
-                            new Snapshots(state.snapshots().request(), undoneNext == saga.data() ? null : undoneNext)));
+                    state.with(state.snapshots().withCompensation(undoneNext == saga.data() ? null : undoneNext)));
 
             var action = isSame(step, source) || state.snapshots().request() != null ? null : openAction(step);
             T from = state.round() > 0 ? undone : before;
@@ -138,7 +174,8 @@ record DataChanges<T>(Instance<T> saga) {
     /** After a completion, only the late success of a step that was given up is compensated. */
     void forgetUnneededSnapshots() {
         if (saga.status == SagaStatus.COMPLETED) {
-            for (String name : saga.names(it -> saga.get(it).snapshots().compensation() != null)) {
+            for (String name :
+                    saga.names(it -> !saga.get(it).snapshots().withRequest(null).equals(Snapshots.NONE))) {
                 if (!saga.get(name).isGivenUp()) {
                     saga.set(name, saga.get(name).with(Snapshots.NONE));
                 }

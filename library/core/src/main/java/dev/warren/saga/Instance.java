@@ -51,6 +51,10 @@ final class Instance<T> {
         return Objects.requireNonNull(data, "The saga has not started");
     }
 
+    boolean hasUpdates() {
+        return occurrences.hasUpdates;
+    }
+
     void data(T next) {
         execution.changed(Objects.requireNonNull(next, "A function that updates the saga's data returned null"));
         data = next;

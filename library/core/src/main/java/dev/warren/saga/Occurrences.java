@@ -14,12 +14,14 @@ final class Occurrences<T> {
     private final List<Step<T>> steps;
     private final Map<String, Step<T>> byName = new HashMap<>();
     private final boolean anyRecurs;
+    final boolean hasUpdates;
     final @Nullable Step<T> pivot;
 
     Occurrences(SagaModel<T> model) {
         steps = model.steps();
         steps.forEach(step -> byName.put(step.name(), step));
         anyRecurs = steps.stream().anyMatch(it -> it.flow().recurs());
+        hasUpdates = !model.updates().isEmpty();
         pivot = steps.stream()
                 .filter(it -> it.flow().is(Trait.PIVOT))
                 .findFirst()

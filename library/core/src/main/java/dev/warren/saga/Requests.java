@@ -1,6 +1,9 @@
 package dev.warren.saga;
 
-import java.util.function.BiPredicate;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,34 +16,53 @@ record Requests<T>(Execution<T> execution) {
             return false;
         }
         Object request = create(action, before);
-        return request != null && !Contents.areSame(request, create(action, after));
+        return request != null && !request.equals(create(action, after));
     }
 
-    /** Returns true only if the request changes, and its own {@code equals} shows that. */
-    boolean changes(Step.@Nullable Action<T> action, T before, T after) {
-        return mayChange(action, before, after) && isComparable(action, before, Object::equals);
-    }
-
-    /** If the request cannot be compared, only data that has gained values is known to agree with it. */
-    boolean mayContradict(Step.@Nullable Action<T> action, T before, T after) {
-        if (action == null || (create(action, before) != null && !mayChange(action, before, after))) {
-            return false;
-        }
-        return isComparable(action, before, Contents::areSame) || !Contents.onlyFillsNulls(before, after);
+    /** Returns true only if there is no request, or both versions give the same one, field by field. */
+    boolean areSame(Step.@Nullable Action<T> action, T before, T after) {
+        Object request = create(action, before);
+        return action == null || (request != null && Contents.areSame(request, create(action, after)));
     }
 
     /**
-     * Returns whether another request proves a change. It does not if the same data gives another request too, or if
-     * the request is the whole data, of which the receiver uses only a part.
+     * Returns true only if the request changes. That is unknown for one that has no {@code equals}, and for the whole
+     * data, of which the receiver uses only a part.
      */
     @SuppressWarnings("ReferenceEquality")
-    private boolean isComparable(
-            Step.@Nullable Action<T> action, T data, BiPredicate<Object, @Nullable Object> areSame) {
-        Object request = create(action, data);
+    boolean changes(Step.@Nullable Action<T> action, T before, T after) {
+        if (!mayChange(action, before, after)) {
+            return false;
+        }
+        Object request = create(action, before);
         return request != null
-                && request != data
+                && request != before
                 && !(request instanceof Each)
-                && areSame.test(request, create(action, execution.copy(data)));
+                && request.equals(create(action, execution.copy(before)));
+    }
+
+    /** Where {@link #changes} cannot tell, only data that has gained values is known to agree with the request. */
+    boolean mayContradict(Step.@Nullable Action<T> action, T before, T after) {
+        return changes(action, before, after) || (mayChange(action, before, after) && overwrites(before, after));
+    }
+
+    private static boolean overwrites(Object before, Object after) {
+        try {
+            for (Class<?> type = before.getClass(); type != null; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        field.setAccessible(true);
+                        Object value = field.get(before);
+                        if (value != null && !Objects.deepEquals(value, field.get(after))) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        } catch (IllegalAccessException | InaccessibleObjectException | IllegalArgumentException cannotCompare) {
+            return true;
+        }
     }
 
     private @Nullable Object create(Step.@Nullable Action<T> action, T data) {

@@ -56,16 +56,27 @@ public record StepState(
      *
      * @param request from which every attempt of the open action or compensation is created
      * @param compensation from which the next compensation is created
+     * @param beforeReply on which an update is tried, if the step's own reply has changed what the step would request
      * @hidden
      */
     @ApiStatus.Internal
     public record Snapshots(
-            @Nullable Object request, @Nullable Object compensation) {
+            @Nullable Object request,
+            @Nullable Object compensation,
+            @Nullable Object beforeReply) {
 
-        public static final Snapshots NONE = new Snapshots(null, null);
+        public static final Snapshots NONE = new Snapshots(null, null, null);
 
         Snapshots withRequest(@Nullable Object data) {
-            return data == null && compensation == null ? NONE : new Snapshots(data, compensation);
+            return data == null && request == null ? this : new Snapshots(data, compensation, beforeReply);
+        }
+
+        Snapshots withCompensation(@Nullable Object data) {
+            return new Snapshots(request, data, beforeReply);
+        }
+
+        Snapshots withBeforeReply(Object data) {
+            return new Snapshots(request, compensation, data);
         }
     }
 

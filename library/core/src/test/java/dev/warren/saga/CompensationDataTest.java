@@ -6,14 +6,21 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.saga.store.Program;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A compensation sees every update that leaves its step's request unchanged, and undoes what was requested. */
 class CompensationDataTest {
@@ -255,7 +262,7 @@ class CompensationDataTest {
     }
 
     @Test
-    void after_a_request_with_the_whole_data_only_updates_that_fill_nulls_are_seen() {
+    void every_update_changes_a_request_that_is_the_whole_data() {
         var run = started(stay().step(
                         "room",
                         s -> s.call(BOOK, it -> it).timeout(ofMinutes(1)).compensate(UNBOOK, it -> it)));
@@ -264,7 +271,54 @@ class CompensationDataTest {
         run.restart().receive(new CouponEntered("S", "SUMMER"));
         cancel(run);
 
-        assertThat(run.calls.getLast().request()).isEqualTo(new Stay("S", 2, 0, "SUMMER"));
+        assertThat(run.calls.getLast().request()).isEqualTo(STAY);
+    }
+
+    /** Equal by its id, like an entity. */
+    record Ticket(String id, int nights) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Ticket it && it.id.equals(id);
+        }
+
+        @Override
+        public int hashCode() {
+            return id.hashCode();
+        }
+    }
+
+    record Weekend() {}
+
+    record Week() {}
+
+    static Stream<Function<Stay, Object>> requestsThatAnExtensionChanges() {
+        return Stream.of(
+                it -> new Ticket("T", it.nights()),
+                it -> Set.of(new Ticket("T", it.nights())),
+                it -> it.nights() < 3 ? new Weekend() : new Week(),
+                it -> it.nights() < 3 ? inOrder("bed", "cot") : inOrder("cot", "bed"),
+                it -> it.nights() < 3 ? List.of("bed", "cot") : List.of("cot", "bed"),
+                it -> BigDecimal.valueOf(it.nights()),
+                // A deposit changes only the order of this set.
+                it -> new LinkedHashSet<>(it.deposit() == 20 ? List.of(0, it.nights()) : List.of(it.nights(), 0)));
+    }
+
+    private static Map<String, Integer> inOrder(String first, String second) {
+        var counts = new LinkedHashMap<String, Integer>();
+        counts.put(first, 1);
+        counts.put(second, 2);
+        return counts;
+    }
+
+    @ParameterizedTest
+    @MethodSource("requestsThatAnExtensionChanges")
+    void requests_are_compared_by_what_they_contain(Function<Stay, Object> what) {
+        var run = started(stay().step("room", s -> book(s, what)));
+        deposit(run, 20);
+        extend(run, 4);
+        deposit(run, 5);
+
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 25));
     }
 
     private static SagaRun<Stay> waitingInLoop(Function<Stay, Object> what, BiFunction<Stay, Booked, Stay> reply) {
@@ -282,13 +336,45 @@ class CompensationDataTest {
     }
 
     @Test
-    void an_update_is_not_seen_if_the_reply_has_removed_what_the_request_needs() {
+    void updates_are_judged_by_the_sent_request_if_the_reply_has_removed_what_it_needs() {
         var run = waitingInLoop(
                 it -> it.coupon().length() + it.nights(), (it, booked) -> new Stay("S", it.nights(), 0, null));
         run.receive(BOOKED);
         extend(run, 4);
+        deposit(run, 20);
 
-        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 0));
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 20));
+    }
+
+    @Test
+    void updates_are_judged_by_the_sent_request_if_the_reply_has_left_nothing_to_request() {
+        var run = waitingInLoop(
+                it -> it.coupon() == null ? 0 : it.nights(), (it, booked) -> new Stay("S", it.nights(), 0, null));
+        run.receive(BOOKED);
+        extend(run, 4);
+        deposit(run, 20);
+
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 20));
+    }
+
+    @Test
+    void a_later_reply_is_seen_although_the_own_reply_has_removed_what_the_request_needs() {
+        var run = new SagaRun<>(stay().step(
+                        "room",
+                        s -> book(s, it -> it.coupon().length())
+                                .completesOn(Booked.class, (it, booked) -> new Stay("S", it.nights(), 0, null))
+                                .timeout(ofMinutes(1)))
+                .step(
+                        "key",
+                        s -> s.completesOn(Unbooked.class, (it, reply) -> it.plus(30))
+                                .timeout(ofMinutes(1))
+                                .noCompensation())
+                .sleep("arrival", ofDays(30)));
+        run.start(new Stay("S", 2, 0, "SUMMER"));
+        run.receive(BOOKED);
+        run.restart().receive(new Unbooked("S"));
+
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 30));
     }
 
     @Test

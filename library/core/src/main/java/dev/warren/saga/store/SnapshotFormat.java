@@ -30,6 +30,9 @@ final class SnapshotFormat {
         if (snapshots.compensation() != null) {
             step.writeNumberField("compensationData", position(snapshots.compensation()));
         }
+        if (snapshots.beforeReply() != null) {
+            step.writeNumberField("dataBeforeReply", position(snapshots.beforeReply()));
+        }
     }
 
     private int position(Object snapshot) {
@@ -62,7 +65,10 @@ final class SnapshotFormat {
     static Snapshots readReferences(JsonNode step, List<Object> all) {
         return all.isEmpty()
                 ? Snapshots.NONE
-                : new Snapshots(at(step.path("requestData"), all), at(step.path("compensationData"), all));
+                : new Snapshots(
+                        at(step.path("requestData"), all),
+                        at(step.path("compensationData"), all),
+                        at(step.path("dataBeforeReply"), all));
     }
 
     private static @Nullable Object at(JsonNode position, List<Object> all) {
