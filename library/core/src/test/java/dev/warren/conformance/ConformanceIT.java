@@ -29,15 +29,15 @@ import org.opentest4j.TestAbortedException;
 /**
  * Warren works, refuses to start with the true cause, or reports the problem, in every environment.
  *
- * <p>By default, the test runs a sample that contains every value. {@code -Dwarren.long=true} runs every pair of values,
- * and {@code -Dwarren.seed} chooses other combinations. {@code -Dwarren.only} selects those whose name contains a
- * regular expression, and {@code -Dwarren.combinations} runs the given ones, separated by semicolons.
+ * <p>By default, the test runs a sample that contains every value. {@code -Dwarren.long=true} runs every pair of values
+ * with a new seed, which {@code -Dwarren.seed} overrides. {@code -Dwarren.only} selects the combinations whose name
+ * contains a regular expression, and {@code -Dwarren.combinations} runs the given ones, separated by semicolons.
  */
 @Tag("slow")
 @Order(1)
 class ConformanceIT {
 
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = Seed.choose();
     private static final int AT_ONCE = Integer.getInteger("warren.parallel", 18);
 
     /** These faults need three or more values together, so pairs alone would not meet them on every seed. */
