@@ -38,6 +38,9 @@ final class BrokerSetup implements AutoCloseable {
     final Network network;
     final String applicationUri;
 
+    /** The service's URI without the {@link #network}, whose copying is wasted in a run without faults. */
+    final String directUri;
+
     BrokerSetup(Combination combination, TestBroker broker) throws Exception {
         admin = broker.admin();
         String password = Secrets.newPassword();
@@ -58,6 +61,7 @@ final class BrokerSetup implements AutoCloseable {
         importDefinitions(combination);
         network = new Network(broker.host(), broker.port());
         applicationUri = "amqp://%s:%s@127.0.0.1:%s/%s".formatted(name, password, network.port(), name);
+        directUri = "amqp://%s:%s@%s:%s/%s".formatted(name, password, broker.host(), broker.port(), name);
     }
 
     private void addPolicy(Broker kind) {
@@ -131,9 +135,19 @@ final class BrokerSetup implements AutoCloseable {
     }
 
     List<String> queuesOfService() {
-        return admin.queues(name).stream()
-                .map(queue -> queue.name())
+        return queues().stream()
                 .filter(queue -> queue.matches("shop\\..*events.*|legacy\\..*"))
+                .toList();
+    }
+
+    List<String> queues() {
+        return admin.queues(name).stream().map(RabbitAdmin.QueueView::name).toList();
+    }
+
+    List<String> bindingKeys(String queue) {
+        return admin.bindings(name).stream()
+                .filter(it -> it.destination().equals(queue))
+                .map(RabbitAdmin.BindingView::routingKey)
                 .toList();
     }
 

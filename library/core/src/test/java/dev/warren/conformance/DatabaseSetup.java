@@ -26,6 +26,10 @@ final class DatabaseSetup implements AutoCloseable {
 
     final Network network;
     final String applicationUrl;
+
+    /** The owner's URL without the {@link #network}, whose copying is wasted in a run without faults. */
+    final String directUrl;
+
     private final @Nullable LocalPgBouncer pgBouncer;
 
     DatabaseSetup(Combination combination) throws Exception {
@@ -48,6 +52,8 @@ final class DatabaseSetup implements AutoCloseable {
         }
         int serverPort =
                 URI.create(database.jdbcUrl().substring("jdbc:".length())).getPort();
+        directUrl = "jdbc:postgresql://127.0.0.1:%s/%s?user=%s&password=%s&ApplicationName=shop"
+                .formatted(serverPort, database.name(), database.owner(), database.password());
         network = new Network("127.0.0.1", pgBouncer == null ? serverPort : pgBouncer.port());
         applicationUrl = "jdbc:postgresql://127.0.0.1:%s/%s?user=%s&password=%s&ApplicationName=shop%s%s%s"
                 .formatted(

@@ -68,7 +68,12 @@ final class DeadLetterActions {
         whileBroken();
         system.service.failures.rejected.clear();
         if (features.has(FORECAST)) {
-            assertThat(service().forecast(Filter.PARKED).failing()).isEmpty();
+            Forecast forecast = service().forecast(Filter.PARKED);
+            assertThat(forecast.failing()).isEmpty();
+            assertThat(forecast.handled())
+                    .as("%s", forecast)
+                    .isEqualTo((long) cases.size() * Receiver.of(features).size() - forecast.skipped());
+            system.service.observations.note(FORECAST);
         }
         release();
         giveUp();

@@ -2,7 +2,10 @@ package dev.warren.conformance;
 
 import static dev.warren.conformance.Feature.BULK_REDRIVE;
 import static dev.warren.conformance.Feature.DISCARD;
+import static dev.warren.conformance.Feature.EDIT;
 import static dev.warren.conformance.Feature.ERASURE;
+import static dev.warren.conformance.Feature.FORECAST;
+import static dev.warren.conformance.Feature.ORDERED;
 import static dev.warren.conformance.Feature.REDRIVE;
 import static dev.warren.conformance.Feature.RESTORE_DISCARDED;
 import static dev.warren.conformance.Feature.SKIP_AWAITED;
@@ -25,7 +28,8 @@ record DeadLetterCase(Parcel first, Parcel second, FeatureSet actions) {
     static List<DeadLetterCase> of(FeatureSet features) {
         var used = ACTIONS.stream().filter(features::has).toList();
         var cases = new ArrayList<DeadLetterCase>();
-        if (used.isEmpty() && features.hasAny(Decisions.LETTER_ACTIONS)) {
+        // An edit and the order show only in a dead letter that is handled while its successor still waits.
+        if (!features.hasAny(REDRIVE, BULK_REDRIVE) && (features.hasAny(EDIT, FORECAST) || features.acts(ORDERED))) {
             cases.add(with());
         }
         used.forEach(it -> cases.add(with(it)));

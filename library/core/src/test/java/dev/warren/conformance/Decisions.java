@@ -76,6 +76,7 @@ final class Decisions {
         suspend(ORDERED, of(DELAYED, RECURRING), "Publisher.storeUntil names no predecessors");
         suspend(ORDERED, of(ALIAS), "the messages of other publishers name no predecessors");
         suspend(PUBLISH_INTERCEPTOR, of(RECURRING), "Repeats stores an occurrence without the interceptors");
+        suspend(UNJOURNALLED_TYPE, of(JOURNAL_OFF), "without a journal, no type is kept in it");
         for (Feature saga : List.of(SAGA, STORED_DECIDER)) {
             suspend(saga, of(CATCH_UP), "DeciderRoute passes no replayed event to a saga");
         }

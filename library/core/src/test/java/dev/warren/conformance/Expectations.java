@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 
 /** Tells the {@link Checker} which effects and parked dead letters must exist at this point of a run, and no others. */
 record Expectations(FeatureSet features, ParcelSystem system, Operator operator) {
@@ -18,6 +19,8 @@ record Expectations(FeatureSet features, ParcelSystem system, Operator operator)
     private static final Round ROUND = Round.BEFORE_FAULT;
     private static final String ACTIVE_SAGAS =
             "select 'a saga waits in ' || step from warren_sagas where saga = ? and step is not null";
+    private static final String WAITING_RETRIES =
+            "select 'a message waits for ' || routing_key from outbox where exchange = 'shop.own'";
 
     void handled(Collection<Parcel> parcels) throws SQLException {
         for (Parcel parcel : parcels) {
@@ -33,14 +36,19 @@ record Expectations(FeatureSet features, ParcelSystem system, Operator operator)
         return new Expectations(features.without(Feature.CATCH_UP), system, operator);
     }
 
+    /** Returns the expectations for parcels that Warren has not published. */
+    Expectations withoutHeaders() {
+        return new Expectations(features.without(Feature.PUBLISH_INTERCEPTOR), system, operator);
+    }
+
     void handledBy(Receiver receiver, Parcel parcel) throws SQLException {
-        add(parcel, system.service.expectedEffect(receiver, parcel));
+        add(parcel.id(), system.service.expectedEffect(receiver, parcel, features.acts(Feature.PUBLISH_INTERCEPTOR)));
     }
 
     void parked(Parcel parcel) throws SQLException {
         none(parcel);
         for (Receiver receiver : Receiver.of(features)) {
-            add(parcel, ParcelFailures.rejection(receiver));
+            add(parcel.id(), ParcelFailures.rejection(receiver));
         }
     }
 
@@ -48,14 +56,17 @@ record Expectations(FeatureSet features, ParcelSystem system, Operator operator)
         Sql.update(system.database.direct, "delete from expected where id = ?", parcel.id());
     }
 
-    private void add(Parcel parcel, String effect) throws SQLException {
-        Sql.update(system.database.direct, "insert into expected values (?, ?, ?)", parcel.id(), effect, ROUND.name());
+    void add(UUID id, String effect) throws SQLException {
+        Sql.update(system.database.direct, "insert into expected values (?, ?, ?)", id, effect, ROUND.name());
     }
 
     /** Waits until all that is expected has happened and the service is idle, and fails if anything else has happened. */
     void check(String stage) throws Exception {
         try {
             operator.await(() -> system.checker.missing(ROUND));
+            // Warren.awaitIdle asks the broker 40 times a second, so the cheap queries come first.
+            operator.await(() -> system.database.select(ACTIVE_SAGAS, ParcelSaga.NAME));
+            operator.await(() -> system.database.select(WAITING_RETRIES));
             operator.await(this::pending);
             operator.await(() -> system.database.select(ACTIVE_SAGAS, ParcelSaga.NAME));
             operator.await(() -> system.checker.missing(ROUND));

@@ -1,6 +1,9 @@
 package dev.warren.conformance;
 
-/** What affects the fate of a message. {@link Decisions} must decide each pair, and {@link FeatureScenario} use each. */
+/**
+ * What affects the fate of a message. {@link Decisions} must decide each pair, {@link FeatureScenario} must use each
+ * feature, and {@link Evidence} must show that it has acted.
+ */
 enum Feature {
     // How an event is published.
     ORDERED,

@@ -10,6 +10,7 @@ import dev.warren.conformance.Decision.WorksWithout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,30 +29,38 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Where two features meet, every committed event takes effect once, or is visible to an operator.
+ * Where two features meet, both act, and every committed event takes effect once or is visible to an operator.
  *
- * <p>By default, the test runs a sample in which every feature acts. {@code -Dwarren.long=true} runs every pair, and
- * {@code -Dwarren.seed} groups the pairs differently. {@code -Dwarren.only} selects the runs whose name contains a regular
- * expression, and {@code -Dwarren.features} runs the given sets, separated by semicolons.
+ * <p>By default, the test runs a fixed list that exercises every pair. {@code -Dwarren.long=true} groups the pairs by a
+ * new seed, and {@code -Dwarren.seed} by the given one. {@code -Dwarren.only} selects the runs whose name contains a
+ * regular expression, and {@code -Dwarren.features} runs the given sets, separated by semicolons.
  */
 @Tag("slow")
 class FeaturePairsIT {
 
-    private static final long SEED = Long.getLong("warren.seed", 1);
+    private static final long SEED = Seed.choose();
 
-    private final Map<FeatureSet, Future<?>> results = new LinkedHashMap<>();
+    /** Otherwise the test runs the fixed list of CI. */
+    private static final boolean USES_SEED = Boolean.getBoolean("warren.long") || Long.getLong("warren.seed") != null;
+
+    private static final String TITLE = USES_SEED ? "Feature pairs with -Dwarren.seed=" + SEED : "Feature pairs of CI";
+
+    private final Map<FeatureSet, Future<Duration>> results = new LinkedHashMap<>();
+
+    /** The runs mostly wait, but each takes about twelve of the 300 connections that all test classes share. */
     private final ExecutorService threads = Executors.newFixedThreadPool(
-            Integer.getInteger("warren.parallel", 5),
+            Integer.getInteger("warren.parallel", 8),
             Thread.ofPlatform().daemon().name("features-", 1).factory());
 
     @TestFactory
     Stream<DynamicTest> every_pair_of_features_that_can_meet_works(@TempDir Path folder) throws IOException {
         Path mail = Files.createFile(folder.resolve("mail"));
-        System.out.println("Feature pairs with -Dwarren.seed=" + SEED);
+        System.out.println(TITLE);
         for (FeatureSet features : runs()) {
             results.put(features, threads.submit(() -> {
+                long began = System.nanoTime();
                 FeatureScenario.run(features, mail);
-                return features;
+                return Duration.ofNanos(System.nanoTime() - began);
             }));
         }
         return results.entrySet().stream()
@@ -59,26 +68,25 @@ class FeaturePairsIT {
                         dynamicTest(it.getKey().toString(), () -> it.getValue().get(15, TimeUnit.MINUTES)));
     }
 
-    private static List<FeatureSet> runs() {
+    private static List<FeatureSet> runs() throws IOException {
         String given = System.getProperty("warren.features");
         if (given != null) {
             return Stream.of(given.split(";")).map(FeatureSet::parse).toList();
         }
-        List<FeatureSet> all = FeatureRuns.all(SEED);
         var only = Pattern.compile(System.getProperty("warren.only", "")).asPredicate();
-        return (Boolean.getBoolean("warren.long") ? all : FeatureRuns.sample(all))
+        return (USES_SEED ? FeatureRuns.all(SEED) : FeatureRuns.ofCi())
                 .stream().filter(it -> only.test(it.toString())).toList();
     }
 
     @AfterEach
     void printResults() {
         threads.shutdownNow();
-        var table = new StringBuilder("Feature pairs with -Dwarren.seed=" + SEED + "\n");
+        var table = new StringBuilder(TITLE + "\n");
         results.forEach((features, result) -> table.append("%s %s%n"
                 .formatted(
                         features,
                         switch (result.state()) {
-                            case SUCCESS -> "WORKS";
+                            case SUCCESS -> "WORKS in " + result.resultNow().toSeconds() + " s";
                             case FAILED ->
                                 "FAILED " + result.exceptionNow().toString().replaceAll("\\s+", " ");
                             case RUNNING, CANCELLED -> "FAILED did not end";
@@ -90,13 +98,13 @@ class FeaturePairsIT {
                 .count();
         var counts = Pair.all().stream()
                 .collect(Collectors.groupingBy(it -> kind(Decisions.get(it)), TreeMap::new, Collectors.counting()));
-        System.out.println(table.append("%s features have %s pairs: %s. Of the %s that need a run, %s passed in %s runs"
+        System.out.println(table.append("%s features have %s pairs: %s. Covered: %s of %s runnable pairs, in %s runs"
                 .formatted(
                         Feature.values().length,
                         Pair.all().size(),
                         counts,
-                        FeatureRuns.needingARun().size(),
                         passed,
+                        FeatureRuns.needingARun().size(),
                         results.size())));
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.warren.conformance.Decision.RefusedAtStartup;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,7 @@ class FeaturePairsTest {
                         ? Stream.of(dynamicTest(pair.toString(), () -> {
                             var service = new ParcelService(FeatureSet.of(pair.first(), pair.second()));
                             assertThatIllegalArgumentException()
-                                    .isThrownBy(() -> service.start(service.publishing(service.consuming())))
+                                    .isThrownBy(() -> service.start(service.publishing(service.consuming(0))))
                                     .withMessageContaining(words);
                         }))
                         : Stream.empty());
@@ -40,8 +42,19 @@ class FeaturePairsTest {
 
         assertThat(runs.stream().flatMap(it -> it.exercised().stream())).containsAll(FeatureRuns.needingARun());
         assertThat(runs).allMatch(it -> it.isCompatible() && it.lacks().isEmpty());
-        assertThat(Feature.values())
-                .allMatch(feature -> FeatureRuns.sample(runs).stream().anyMatch(it -> it.acts(feature)));
+    }
+
+    @Test
+    void the_runs_of_ci_exercise_every_pair_that_can_meet() throws IOException {
+        var runs = FeatureRuns.ofCi();
+        var missing = new ArrayList<>(FeatureRuns.needingARun());
+        runs.forEach(it -> missing.removeAll(it.exercised()));
+
+        assertThat(missing)
+                .as("the pairs to add to the runs in %s", FeatureRuns.CI_RUNS)
+                .isEmpty();
+        assertThat(runs).allMatch(it -> it.isCompatible() && it.lacks().isEmpty());
+        assertThat(Feature.values()).allMatch(feature -> runs.stream().anyMatch(it -> it.acts(feature)));
     }
 
     @Test

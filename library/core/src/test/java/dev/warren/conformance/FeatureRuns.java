@@ -1,7 +1,10 @@
 package dev.warren.conformance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.warren.conformance.Decision.CannotMeet;
 import dev.warren.conformance.Decision.RefusedAtStartup;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,8 +14,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** Builds a covering array greedily, because the orthogonal one of {@link Pairwise} cannot leave out refused pairs. */
+/**
+ * Groups the features into runs that together exercise every pair. It builds a covering array greedily, because the
+ * orthogonal one of {@link Pairwise} cannot leave out refused pairs.
+ */
 final class FeatureRuns {
+
+    static final String CI_RUNS = "feature-runs.txt";
 
     private final Random random;
     private final Set<Pair> untested;
@@ -39,24 +47,15 @@ final class FeatureRuns {
         return runs;
     }
 
-    /** Returns a few of the runs, in which every feature acts. */
-    static List<FeatureSet> sample(List<FeatureSet> runs) {
-        var acting = runs.stream()
-                .map(run -> run.features().stream().filter(run::acts).toList())
-                .toList();
-        var sample = new ArrayList<FeatureSet>();
-        for (List<Feature> chosen : Pairwise.sample(acting)) {
-            FeatureSet run = runs.get(acting.indexOf(chosen));
-            // Each feature takes time, so it stays only where it first acts, or where another one needs it.
-            for (Feature feature : List.of(Feature.values()).reversed()) {
-                boolean isNew = chosen.contains(feature) && sample.stream().noneMatch(it -> it.acts(feature));
-                if (!isNew && run.without(feature).lacks().isEmpty()) {
-                    run = run.without(feature);
-                }
-            }
-            sample.add(run);
+    /** Returns the runs of CI, which also exercise every pair, but are fewer than {@link #all} finds. */
+    static List<FeatureSet> ofCi() throws IOException {
+        try (var file = FeatureRuns.class.getResourceAsStream(CI_RUNS)) {
+            return new String(file.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(it -> !it.isBlank() && !it.startsWith("#"))
+                    .map(FeatureSet::parse)
+                    .toList();
         }
-        return sample;
     }
 
     private FeatureSet next() {

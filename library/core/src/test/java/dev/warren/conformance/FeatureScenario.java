@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.warren.ScheduledEvents;
 import dev.warren.Warren;
 import dev.warren.conformance.Parcels.Parcel;
+import dev.warren.messaging.database.Sql;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,7 @@ final class FeatureScenario {
     private final Expectations expectations;
     private final ParcelWorkload workload;
     private final GapActions gaps;
+    private final Bursts bursts;
     private final List<DeadLetterCase> cases;
 
     /** The parcels that do not become dead letters. */
@@ -44,10 +47,14 @@ final class FeatureScenario {
         expectations = new Expectations(features, system, operator);
         workload = new ParcelWorkload(features, system, operator);
         gaps = new GapActions(features, system, expectations.live(), workload);
+        bursts = new Bursts(features, system, operator);
         cases = DeadLetterCase.of(features);
     }
 
-    /** @throws AssertionError unless each parcel takes effect once, or an operator has seen why it does not */
+    /**
+     * @throws AssertionError unless each parcel takes effect once or an operator has seen why it does not, and each
+     *     feature has acted
+     */
     static void run(FeatureSet features, Path mail) throws Exception {
         try (var database = ParcelSystem.newDatabase();
                 var broker = ParcelSystem.newBroker();
@@ -58,8 +65,9 @@ final class FeatureScenario {
 
     private void run() throws Exception {
         List<Parcel> parcels = plan();
+        var evidence = new Evidence(features, system, cases, others.getFirst());
         start();
-        operator.whilePaused(() -> deliver(parcels));
+        bursts.deliver(parcels, () -> deliver(parcels));
         if (features.has(CIRCUIT_BREAKER)) {
             endOutage();
         }
@@ -69,6 +77,8 @@ final class FeatureScenario {
             expectations.handled(features.acts(ORDERED) ? List.of() : List.of(it.second()));
         }
         expectations.check("after the deliveries");
+        operator.await(() -> evidence.missing(List.of(ORDERED)));
+        evidence.collect();
         if (features.has(STORED_DECIDER) && features.hasAny(Decisions.SAGA_ACTIONS)) {
             requireNoRepairOfDecider(others.getFirst().person());
         }
@@ -76,21 +86,30 @@ final class FeatureScenario {
             compareWithJournal("while dead letters are parked");
             new DeadLetterActions(expectations, cases).run();
             compareWithJournal("after the dead letters");
+            operator.await(() -> evidence.missing(Decisions.LETTER_ACTIONS));
+            evidence.collect();
         }
         loseParcels(parcels);
         if (features.has(CANCEL_DELAYED)) {
             cancel();
         }
+        bursts.repeatUntilProven(evidence);
+        if (features.hasAny(Decisions.PLAIN_JSON)) {
+            evidence.sentByRoute.putAll(new RouteChecks(features, system, expectations, workload).run());
+        }
+        operator.await(() -> evidence.missing(features.features()));
         finish();
     }
 
     private List<Parcel> plan() {
-        for (int i = 0; i < (features.has(CIRCUIT_BREAKER) ? CROWD : 2); i++) {
+        int persons =
+                features.has(CIRCUIT_BREAKER) ? CROWD : features.hasAny(Bursts.NEED_WAITING_MESSAGES) ? Bursts.SIZE : 2;
+        for (int i = 0; i < persons; i++) {
             others.add(ParcelWorkload.parcel(UUID.randomUUID(), 0));
         }
         for (Parcel first : List.copyOf(others.subList(0, 2))) {
             others.add(ParcelWorkload.parcel(first.person(), 1));
-            system.service.inOrder.add(first.person());
+            requireOrder(first);
             if (features.has(RETRIES)) {
                 failures.flaky.add(first.id());
             }
@@ -98,7 +117,7 @@ final class FeatureScenario {
         for (DeadLetterCase it : cases) {
             failures.rejected.add(it.first().id());
             if (!it.releasesSecond()) {
-                system.service.inOrder.add(it.first().person());
+                requireOrder(it.first());
             }
         }
         if (features.has(RETRIES)) {
@@ -112,9 +131,22 @@ final class FeatureScenario {
                 .toList();
     }
 
+    private void requireOrder(Parcel first) {
+        if (features.acts(ORDERED)) {
+            system.service.inOrder.put(first.person(), first);
+        }
+    }
+
     private void start() throws Exception {
         system.publishers.start();
         system.publishers.awaitBroker();
+        if (features.hasAny(DESTINATION, PUBLISH_INTERCEPTOR)) {
+            system.recordPublished();
+        }
+        if (features.has(DELAYED)) {
+            // The other parcels are due so soon that a slow machine would hide a delay that does nothing.
+            workload.publishAt(inAMonth(), system.publishers.first(), ParcelWorkload.parcel(UUID.randomUUID(), 0));
+        }
         if (features.has(CATCH_UP)) {
             return;
         }
@@ -128,14 +160,20 @@ final class FeatureScenario {
         }
     }
 
+    private static Instant inAMonth() {
+        return Instant.now().plus(Duration.ofDays(30));
+    }
+
     private void deliver(List<Parcel> parcels) throws Exception {
         if (features.acts(RECOVERY)) {
             gaps.purge(parcels);
-            gaps.recover();
+            gaps.recover(RECOVERY);
         } else {
             workload.publish(parcels);
         }
         if (features.has(CATCH_UP)) {
+            assertThat(system.broker.queues()).doesNotContain(ParcelService.QUEUE);
+            system.service.observations.note(CATCH_UP);
             system.consumers.start();
         }
     }
@@ -145,6 +183,7 @@ final class FeatureScenario {
         if (features.acts(SAGA)) {
             operator.await("the effect's breaker opens", () -> isOpen("effect " + ParcelSaga.CALL));
         }
+        system.service.observations.note(CIRCUIT_BREAKER);
         failures.isPartnerDown = false;
     }
 
@@ -177,7 +216,7 @@ final class FeatureScenario {
         if (features.acts(DATABASE_RESTORE)) {
             failures.flaky.clear();
             gaps.restore();
-            gaps.recover();
+            gaps.recover(DATABASE_RESTORE);
             // A restore undoes what the operator did, but the journal still has the erasures.
             expectations.handled(parcels);
             for (DeadLetterCase it : cases) {
@@ -199,13 +238,16 @@ final class FeatureScenario {
         }
     }
 
-    /** A parcel that was not cancelled would be left in the outbox, and its successor must not wait for it. */
+    /** The successor of a cancelled parcel must not wait for it. */
     private void cancel() throws Exception {
         Warren warren = system.publishers.last();
         var scheduled = warren.operations().scheduledEvents();
         Parcel cancelled = ParcelWorkload.parcel(UUID.randomUUID(), 0);
-        UUID id = workload.publishAt(Instant.now().plusSeconds(3_600), system.publishers.first(), cancelled);
+        UUID id = workload.publishAt(inAMonth(), system.publishers.first(), cancelled);
+        assertThat(system.dueLater()).contains(id.toString());
         assertThat(warren.<Boolean>transact(it -> scheduled.cancel(it, id))).isTrue();
+        assertThat(system.dueLater()).as("the outbox after a cancellation").doesNotContain(id.toString());
+        system.service.observations.note(CANCEL_DELAYED);
         if (features.has(RECURRING)) {
             var kind = ScheduledEvents.Kind.RECURRING;
             operator.await(
@@ -233,6 +275,13 @@ final class FeatureScenario {
             system.publishers.start();
         }
         expectations.check("at the end");
+        if (features.has(DELAYED)) {
+            assertThat(system.dueLater()).as("the event that is due in a month").hasSize(1);
+            Sql.update(
+                    system.database.direct,
+                    "delete from %s where id = ?::uuid".formatted(system.outbox()),
+                    system.dueLater().getFirst());
+        }
         operator.await(
                 () -> system.database.select("select 'left in the outbox: ' || routing_key from " + system.outbox()));
         operator.await(() -> system.checker.leftOver(false));

@@ -14,6 +14,7 @@ import dev.warren.messaging.recovery.Recovery;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Loses parcels, and recovers or dismisses them as an operator would. */
 record GapActions(FeatureSet features, ParcelSystem system, Expectations expectations, ParcelWorkload workload) {
@@ -51,18 +52,27 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
                                 .startsWith("RESTORED"));
     }
 
-    /** Returns when the missing events are in the outbox. */
-    void recover() throws Exception {
+    /** Returns when the events that the loss has removed are in the outbox. */
+    void recover(Feature loss) throws Exception {
+        if (recover() > 0) {
+            system.service.observations.note(loss);
+        }
+    }
+
+    /** Returns the number of missing events that the operator has approved. */
+    private long recover() throws Exception {
+        var approved = new AtomicLong();
         expectations.operator().await("the gap closes", () -> {
             if (!"up".equals(system.consumers.last().health().get("broker"))) {
                 return false;
             }
             Gap gap = recovery().gap().orElse(null);
-            if (gap != null && gap.approvedBy() == null) {
-                recovery().recover(gap.id(), Operator.NAME);
+            if (gap != null && gap.approvedBy() == null && recovery().recover(gap.id(), Operator.NAME)) {
+                approved.addAndGet(gap.missing());
             }
             return gap == null;
         });
+        return approved.get();
     }
 
     /** Whatever has happened to the parcels, a recovery must not deliver one again. */
@@ -96,6 +106,8 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
                 .await(
                         "the gap is dismissed",
                         () -> recovery().dismiss(recovery().gap().orElseThrow().id(), Operator.NAME));
+        assertThat(recovery().gap()).as("the dismissed gap").isEmpty();
+        system.service.observations.note(Feature.DISMISS_GAP);
         Parcel next = ParcelWorkload.parcel(lost.person(), 1);
         workload.publish(List.of(next));
         if (features.acts(ORDERED)) {

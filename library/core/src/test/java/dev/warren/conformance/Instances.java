@@ -7,7 +7,7 @@ import dev.warren.local.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /** The running instances of one service. */
@@ -20,18 +20,22 @@ final class Instances implements AutoCloseable {
     final List<Warren> running = new ArrayList<>();
 
     private final int count;
-    private final Supplier<WarrenBuilder> service;
+    private final IntFunction<WarrenBuilder> service;
     private final Starter starter;
     private final String jdbcUrl;
     private final List<HikariDataSource> pools = new ArrayList<>();
 
-    Instances(int count, String jdbcUrl, String brokerUri, Supplier<WarrenBuilder> service, Starter starter) {
+    /** Of all instances that have ever run. */
+    private final List<SimpleMeterRegistry> meters = new ArrayList<>();
+
+    /** @param service describes the instance with a number, which counts from 0 */
+    Instances(int count, String jdbcUrl, String brokerUri, IntFunction<WarrenBuilder> service, Starter starter) {
         this.count = count;
         this.jdbcUrl = jdbcUrl;
         this.starter = starter;
-        this.service = () -> service.get()
+        this.service = number -> service.apply(number)
                 .broker(brokerUri)
-                .meterRegistry(new SimpleMeterRegistry())
+                .meterRegistry(meters.getLast())
                 .startupTimeout(Await.LIMIT);
     }
 
@@ -43,16 +47,17 @@ final class Instances implements AutoCloseable {
     void start(UnaryOperator<WarrenBuilder> release) throws InterruptedException {
         close();
         while (running.size() < count) {
-            pools.add(pool(jdbcUrl));
-            running.add(starter.start(release.apply(service.get().database(pools.getLast()))));
+            pools.add(new TrackingPool(jdbcUrl));
+            meters.add(new SimpleMeterRegistry());
+            running.add(
+                    starter.start(release.apply(service.apply(running.size()).database(pools.getLast()))));
         }
     }
 
-    static HikariDataSource pool(String jdbcUrl) {
-        var pool = new HikariDataSource();
-        pool.setJdbcUrl(jdbcUrl);
-        pool.setMinimumIdle(0);
-        return pool;
+    boolean hasCalled(String handler) {
+        return meters.stream()
+                .flatMap(it -> it.find("warren.handler.duration").tag("handler", handler).timers().stream())
+                .anyMatch(it -> it.count() > 0);
     }
 
     void awaitBroker() throws InterruptedException {

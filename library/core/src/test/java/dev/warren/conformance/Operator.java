@@ -6,6 +6,7 @@ import static dev.warren.conformance.Feature.PAUSE;
 import static dev.warren.conformance.Feature.RETRY_NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.Warren;
 import dev.warren.local.Await;
 import dev.warren.messaging.broker.Headers;
@@ -15,7 +16,7 @@ import dev.warren.messaging.outbox.WireProperties;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 
 /** Pauses the receivers, and starts waiting retries and repairs sagas whenever the run waits for something. */
@@ -24,10 +25,12 @@ record Operator(FeatureSet features, ParcelSystem system) {
     static final String NAME = "alice";
 
     private static final String RETRIES =
-            "select id, properties from outbox where exchange = 'shop.own' and said_at > now()";
+            "select id, properties, said_at from outbox where exchange = 'shop.own' and said_at > now()";
     private static final String PAUSE_ROW =
             "insert into warren_pauses (service, handler, actor, since) values (?, ?, ?, now())";
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("warren.wait", Await.LIMIT.toSeconds()));
+
+    private record Retry(UUID id, BasicProperties properties, Instant due) {}
 
     interface Step {
         void run() throws Exception;
@@ -53,18 +56,22 @@ record Operator(FeatureSet features, ParcelSystem system) {
 
     private void attend(Warren warren) throws Exception {
         if (features.hasAny(Decisions.SAGA_ACTIONS)) {
-            new ParcelSaga(features, system.service.failures).repair(warren.sagas());
+            new ParcelSaga(system.service).repair(warren.sagas());
         }
         // Retries that start during an outage would only fail again.
         if (features.has(RETRY_NOW) && !system.service.failures.isPartnerDown) {
             var retries = Sql.select(
                     system.database.direct,
                     RETRIES,
-                    row -> Map.entry(row.id("id"), WireProperties.read(row.bytes("properties"))));
+                    row -> new Retry(row.id("id"), WireProperties.read(row.bytes("properties")), row.time("said_at")));
             for (var retry : retries) {
-                if (warren.transact(it -> warren.operations().scheduledEvents().retryNow(it, retry.getKey()))) {
-                    String label = String.valueOf(Headers.text(retry.getValue(), Recipient.HEADER));
+                if (warren.transact(it -> warren.operations().scheduledEvents().retryNow(it, retry.id()))) {
+                    String label = String.valueOf(Headers.text(retry.properties(), Recipient.HEADER));
                     system.service.failures.waitingForOperator.removeIf(it -> label.endsWith(it.handlerName(features)));
+                    // A postponed message also waits in the outbox, but only for seconds.
+                    if (retry.due().isAfter(Instant.now().plus(Duration.ofMinutes(30)))) {
+                        system.service.observations.note(RETRY_NOW);
+                    }
                 }
             }
         }
@@ -81,26 +88,34 @@ record Operator(FeatureSet features, ParcelSystem system) {
         }
         refreshPauses();
         if (features.has(DECIDER) && !system.consumers.running.isEmpty()) {
-            await("the decider stops consuming", () -> !system.broker.isConsumed(ParcelService.NAME + ".events"));
+            await("the decider stops consuming", () -> !system.broker.isConsumed(ParcelService.QUEUE));
         }
+        // The manual says that a paused decider still catches up.
+        boolean ignoresPause = features.has(DECIDER) && features.has(CATCH_UP) && system.consumers.running.isEmpty();
         int calls = system.service.failures.calls.get();
         step.run();
-        // The manual says that a paused decider still catches up.
-        if (!features.has(DECIDER) || !features.has(CATCH_UP)) {
+        if (!ignoresPause) {
             await("messages wait", () -> system.service.failures.calls.get() > calls || messagesWait());
             assertThat(system.service.failures.calls)
                     .as("calls during the pause")
                     .hasValue(calls);
+            system.service.observations.note(PAUSE);
         }
         Sql.update(system.database.direct, "delete from warren_pauses");
         refreshPauses();
     }
 
+    /**
+     * Returns whether messages wait for each receiver in a queue without consumers. For a handler without its own queue,
+     * that is a retry queue. A message in a consumed queue proves nothing, because it may be about to arrive.
+     */
     private boolean messagesWait() throws Exception {
-        return !system.broker.backlog().isEmpty()
-                || !system.database
-                        .select("select id from outbox where exchange = 'shop.own'")
-                        .isEmpty();
+        int waiting = 0;
+        for (String queue : system.broker.queuesOfService()) {
+            var state = system.broker.channel.queueDeclarePassive(queue);
+            waiting += state.getMessageCount() > 0 && state.getConsumerCount() == 0 ? 1 : 0;
+        }
+        return waiting >= Receiver.of(features).size();
     }
 
     private void refreshPauses() throws Exception {

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One decider in both of its forms. It detects no duplicates, so each one that reaches it has an effect. */
@@ -27,7 +28,7 @@ final class ParcelDeciders {
 
     record Tally(List<Counted> effects) {}
 
-    private record Counter(Receiver receiver, ParcelFailures failures, Retries schedule)
+    private record Counter(Receiver receiver, ParcelService service, Consumer<UUID> called)
             implements Decider<UUID, Tally, Object, Void> {
 
         @Override
@@ -45,17 +46,20 @@ final class ParcelDeciders {
             if (!(input instanceof Parcel parcel)) {
                 return Decision.ignore();
             }
-            failures.receive(receiver, parcel);
+            called.accept(parcel.id());
+            service.failures.receive(receiver, parcel);
             var effects = new ArrayList<>(tally == null ? List.of() : tally.effects());
-            effects.add(new Counted(
-                    parcel.id(), parcel.person(), ParcelService.effect(receiver, parcel.note(), null, false)));
+            boolean overtakes = service.inOrder.containsKey(parcel.person()) && parcel.number() != effects.size();
+            String effect = ParcelService.effect(receiver, parcel.note(), null, false)
+                    + (overtakes ? ParcelService.OUT_OF_ORDER : "");
+            effects.add(new Counted(parcel.id(), parcel.person(), effect));
             var decision = Decision.<Tally, Void>become(new Tally(effects));
             return receiver == Receiver.DECIDER ? decision : decision.publish(effects.getLast(), effects.size(), now);
         }
 
         @Override
         public Retries retries(Object input) {
-            return schedule;
+            return service.retries();
         }
     }
 
@@ -79,14 +83,15 @@ final class ParcelDeciders {
 
     private ParcelDeciders() {}
 
-    static DeciderDefinition<Tally, Object, Void> stored(ParcelFailures failures, Retries retries) {
-        return DeciderDefinition.of(NAME, Tally.class, new Counter(Receiver.STORED_DECIDER, failures, retries))
+    static DeciderDefinition<Tally, Object, Void> stored(ParcelService service) {
+        return DeciderDefinition.of(NAME, Tally.class, new Counter(Receiver.STORED_DECIDER, service, parcel -> {}))
                 .consumes(Parcel.class)
                 .publishes(Counted.class);
     }
 
-    static Warren start(WarrenBuilder service, ParcelFailures failures, Retries retries) throws InterruptedException {
-        return service.start(new Counter(Receiver.DECIDER, failures, retries), new EffectTable())
+    static Warren start(WarrenBuilder instance, ParcelService service, InstanceCalls calls)
+            throws InterruptedException {
+        return instance.start(new Counter(Receiver.DECIDER, service, calls::enterDecider), new EffectTable())
                 .warren();
     }
 }

@@ -55,6 +55,10 @@ final class ParcelFailures {
         }
     }
 
+    boolean hasFailed(Receiver receiver, Parcel parcel) {
+        return failed.contains(List.of(receiver, parcel.id()));
+    }
+
     static String rejection(Receiver receiver) {
         return "rejected by " + receiver;
     }

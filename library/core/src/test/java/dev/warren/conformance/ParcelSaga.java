@@ -6,7 +6,6 @@ import static dev.warren.conformance.Feature.SAGA_CANCEL;
 import static dev.warren.conformance.Feature.SAGA_MARK_COMPENSATED;
 import static dev.warren.conformance.Feature.SAGA_RETRY;
 import static dev.warren.conformance.Feature.SAGA_SKIP;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
@@ -17,6 +16,7 @@ import dev.warren.conformance.Parcels.Delivered;
 import dev.warren.conformance.Parcels.Parcel;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Sql;
 import dev.warren.saga.Effect;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
@@ -25,7 +25,7 @@ import java.sql.SQLException;
 import java.util.function.Predicate;
 
 /** A saga that each parcel starts. Every instance needs each of the run's saga actions before it can end. */
-record ParcelSaga(FeatureSet features, ParcelFailures failures) {
+final class ParcelSaga {
 
     static final String NAME = "delivery";
     static final String CALL = "weigh";
@@ -35,18 +35,30 @@ record ParcelSaga(FeatureSet features, ParcelFailures failures) {
     private static final Effect<Parcel> SCAN = Effect.named("scan");
     private static final Effect<Parcel> REFUSE = Effect.named("refuse");
 
+    private final ParcelService service;
+    private final FeatureSet features;
+    private final ParcelFailures failures;
+
+    ParcelSaga(ParcelService service) {
+        this.service = service;
+        features = service.features;
+        failures = service.failures;
+    }
+
     static String expectedEnd(FeatureSet features) {
         return features.hasAny(SAGA_CANCEL, SAGA_MARK_COMPENSATED) ? ", compensated" : "";
     }
 
-    void addTo(WarrenBuilder service) {
+    void addTo(WarrenBuilder instance, InstanceCalls calls) {
         var weigh = WEIGH.handledBy((parcel, key) -> {
             failures.calls.incrementAndGet();
+            calls.enterEffect();
             failures.callPartner();
-            return ParcelService.effect(Receiver.SAGA, parcel.note(), null, ParcelService.INTERCEPTED.get());
+            return ParcelService.effect(Receiver.SAGA, parcel.note(), null, ParcelService.INTERCEPTED.get())
+                    + (overtakes(parcel) ? ParcelService.OUT_OF_ORDER : "");
         });
-        weigh = features.has(RATE_LIMIT) ? weigh.rateLimit(10, ofMillis(100)) : weigh;
-        service.saga(definition())
+        weigh = features.has(RATE_LIMIT) ? weigh.rateLimit(RateLimits.EFFECT_CALLS, RateLimits.EFFECT_PERIOD) : weigh;
+        instance.saga(definition())
                 .effect(features.has(CIRCUIT_BREAKER) ? weigh.circuitBreaker() : weigh)
                 .effect(SCAN, (parcel, key) -> {})
                 .effect(REFUSE, (parcel, key) -> refuse())
@@ -57,10 +69,22 @@ record ParcelSaga(FeatureSet features, ParcelFailures failures) {
                 });
     }
 
+    /** The start function cannot tell, because Warren may call it for an event that it then holds. */
+    private boolean overtakes(Parcel parcel) throws SQLException {
+        Parcel first = service.inOrder.get(parcel.person());
+        if (first == null || parcel.number() == 0) {
+            return false;
+        }
+        String query = "select from %s.warren_sagas where saga = ? and key = ?".formatted(service.schema());
+        return Sql.select(service.mailbox, query, row -> true, NAME, first.id().toString())
+                .isEmpty();
+    }
+
     private SagaDefinition<Parcel> definition() {
         var saga = SagaDefinition.of(NAME, Parcel.class, Parcel::id)
                 .erasedWith(Parcel::person)
                 .startsOn(Parcel.class, parcel -> {
+                    service.observations.firstSagaStart.compareAndSet(null, System.nanoTime());
                     failures.receive(Receiver.SAGA, parcel);
                     return parcel;
                 })

@@ -2,7 +2,6 @@ package dev.warren.conformance;
 
 import static dev.warren.conformance.Feature.*;
 import static java.time.Duration.ofHours;
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import dev.warren.EventBuilder;
@@ -21,7 +20,7 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Set;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
@@ -31,19 +30,30 @@ import org.jspecify.annotations.Nullable;
 final class ParcelService {
 
     static final String NAME = "shop";
+    static final String QUEUE = NAME + ".events";
+    static final String POSTCARD_EFFECT = "postcard";
+    static final String OUT_OF_ORDER = " out of order";
+    static final int THREADS = 3;
+    static final int BATCH_SIZE = 5;
     static final ThreadLocal<Boolean> INTERCEPTED = ThreadLocal.withInitial(() -> false);
 
     final FeatureSet features;
     final ParcelFailures failures = new ParcelFailures();
+    final Observations observations = new Observations();
 
-    /** The persons whose parcels the handler must get in order. */
-    final Set<UUID> inOrder = ConcurrentHashMap.newKeySet();
+    /** The first parcel of each person whose parcels every receiver must get in order. */
+    final Map<UUID, Parcel> inOrder = new ConcurrentHashMap<>();
 
-    /** Where a non-transactional handler records its effect. */
+    /** The database as code outside a transaction reaches it, such as a non-transactional handler. */
     volatile @Nullable DataSource mailbox;
 
     ParcelService(FeatureSet features) {
         this.features = features;
+    }
+
+    /** Returns the schema of the consumers' Warren tables. */
+    String schema() {
+        return features.has(SEPARATE_SCHEMA) ? "warren" : "public";
     }
 
     /** Returns the event type in which parcels arrive. */
@@ -99,18 +109,20 @@ final class ParcelService {
         return features.has(UPCAST) ? OldParcel.class : Parcel.class;
     }
 
-    WarrenBuilder consuming() {
+    /** @param number of the instance, from 0 */
+    WarrenBuilder consuming(int number) {
+        InstanceCalls calls = observations.ofNewInstance(number);
         var service = named(NAME).consumes(Parcel.class);
         addArrival(service);
         if (!features.has(DECIDER) || features.hasAny(Decisions.HANDLER_OPTIONS) || features.has(LISTENER_QUEUE)) {
-            addHandler(service);
+            addHandler(service, calls);
         }
         if (features.has(SAGA)) {
-            new ParcelSaga(features, failures).addTo(service);
+            new ParcelSaga(this).addTo(service, calls);
             service.on(Delivered.class, (it, tx) -> Shop.record(tx, it.id(), it.effect()));
         }
         if (features.has(STORED_DECIDER)) {
-            service.saga(ParcelDeciders.stored(failures, retries()));
+            service.saga(ParcelDeciders.stored(this));
             service.on(Counted.class, (it, tx) -> Shop.record(tx, it.id(), it.effect()));
         }
         if (features.has(ERASURE)) {
@@ -129,7 +141,7 @@ final class ParcelService {
                 }
             });
         }
-        return features.has(SEPARATE_SCHEMA) ? service.set("messaging.schema", "warren") : service;
+        return features.has(SEPARATE_SCHEMA) ? service.set("messaging.schema", schema()) : service;
     }
 
     private void addArrival(WarrenBuilder service) {
@@ -140,8 +152,13 @@ final class ParcelService {
                     it -> new Parcel(it.id(), it.person(), it.number(), it.note() + " upcast"));
         }
         if (features.has(SOURCE_QUEUE)) {
-            service.consumes(
-                    sentClass(), from -> from.queue(Shop.EXISTING_QUEUE).type(typeId()));
+            service.consumes(sentClass(), from -> {
+                from.queue(Shop.EXISTING_QUEUE).type(typeId());
+                // The listener would read this queue anyway, so the source adds something that a run can observe.
+                if (features.has(LISTENER_QUEUE)) {
+                    from.idFromField("id");
+                }
+            });
         }
         if (features.has(SOURCE_EXCHANGE)) {
             service.consumes(sentClass(), from -> from.exchange(Parcels.EXISTING_EXCHANGE, "#"));
@@ -151,17 +168,23 @@ final class ParcelService {
         }
     }
 
-    private void addHandler(WarrenBuilder service) {
+    private void addHandler(WarrenBuilder service, InstanceCalls calls) {
+        Body<Parcel> body = (parcel, message, transaction) -> receive(calls, parcel, message, transaction);
         if (features.hasAny(NAMED_HANDLER, LISTENER_QUEUE)) {
-            service.handler(Receiver.HANDLER.handlerName(features), Parcel.class, it -> handler(it, this::receive));
+            service.handler(Receiver.HANDLER.handlerName(features), Parcel.class, it -> handler(it, body));
         } else {
-            service.handler(Parcel.class, it -> handler(it, this::receive));
+            service.handler(Parcel.class, it -> handler(it, body));
         }
         if (features.has(LISTENER_QUEUE)) {
+            service.event(Postcard.class, Parcels.POSTCARD_TYPE, it -> {
+                if (features.has(ALIAS)) {
+                    it.aliases(Parcels.POSTCARD_ALIAS);
+                }
+            });
             service.handler(
                     Receiver.HANDLER.handlerName(features),
                     Postcard.class,
-                    it -> handler(it, (card, message, tx) -> record(tx, card.id(), "postcard", null, 0)));
+                    it -> handler(it, (card, message, tx) -> record(tx, card.id(), POSTCARD_EFFECT, null, 0)));
         }
     }
 
@@ -172,10 +195,15 @@ final class ParcelService {
     private <E> void handler(HandlerBuilder<E> handler, Body<E> body) {
         handler.retries(retries());
         if (features.has(NON_TRANSACTIONAL)) {
-            handler.nonTransactional((event, message) -> Sql.transact(mailbox, it -> {
-                body.receive(event, message, it);
-                return true;
-            }));
+            handler.nonTransactional((event, message) -> {
+                if (!TrackingPool.isUsedByCurrentThread()) {
+                    observations.note(NON_TRANSACTIONAL);
+                }
+                Sql.transact(mailbox, it -> {
+                    body.receive(event, message, it);
+                    return true;
+                });
+            });
         } else {
             handler.transactional((event, tx) -> body.receive(event, tx.message(), tx.connection()));
         }
@@ -183,13 +211,13 @@ final class ParcelService {
             handler.queues(Shop.EXISTING_QUEUE);
         }
         if (features.has(CONCURRENCY)) {
-            handler.concurrency(3);
+            handler.concurrency(THREADS);
         }
         if (features.has(BATCH)) {
-            handler.batch(5, ofSeconds(1));
+            handler.batch(BATCH_SIZE, ofSeconds(1));
         }
         if (features.has(RATE_LIMIT)) {
-            handler.rateLimit(3, ofMillis(100));
+            handler.rateLimit(1, RateLimits.HANDLER_PERIOD);
         }
         if (features.has(CIRCUIT_BREAKER)) {
             handler.circuitBreaker();
@@ -197,14 +225,17 @@ final class ParcelService {
     }
 
     /** The effect comes first, so that a failed call leaves one if it is not rolled back. */
-    private void receive(Parcel parcel, MessageMetadata message, Connection transaction) throws SQLException {
+    private void receive(InstanceCalls calls, Parcel parcel, MessageMetadata message, Connection transaction)
+            throws SQLException {
+        failures.calls.incrementAndGet();
+        calls.enterHandler(parcel.id());
         String effect =
                 effect(Receiver.HANDLER, parcel.note(), message.headers().get("tenant"), INTERCEPTED.get());
         record(
                 transaction,
                 parcel.id(),
                 effect,
-                inOrder.contains(parcel.person()) ? parcel.person() : null,
+                inOrder.containsKey(parcel.person()) ? parcel.person() : null,
                 parcel.number());
         failures.callPartner();
         failures.receive(Receiver.HANDLER, parcel, features.has(BATCH) && message.attempt() == 1);
@@ -220,23 +251,30 @@ final class ParcelService {
                 + (isIntercepted ? " intercepted" : "");
     }
 
-    /** Returns the effect that a parcel must have. */
-    String expectedEffect(Receiver receiver, Parcel parcel) {
+    /**
+     * Returns the effect that a parcel must have.
+     *
+     * @param hasTenant whether the publish interceptor has seen it
+     */
+    String expectedEffect(Receiver receiver, Parcel parcel, boolean hasTenant) {
         String note = parcel.note() + (features.has(UPCAST) ? " upcast" : "");
         boolean isIntercepted = features.has(CONSUME_INTERCEPTOR);
         return switch (receiver) {
-            case HANDLER -> effect(receiver, note, features.acts(PUBLISH_INTERCEPTOR) ? "north" : null, isIntercepted);
+            case HANDLER -> effect(receiver, note, hasTenant ? "north" : null, isIntercepted);
             case SAGA -> effect(receiver, note, null, isIntercepted) + ParcelSaga.expectedEnd(features);
             case STORED_DECIDER, DECIDER -> effect(receiver, note, null, false);
         };
     }
 
     /** Only an operator can start a retry that waits for an hour. */
-    private Retries retries() {
+    Retries retries() {
         return Retries.times(100, features.has(RETRY_NOW) ? ofHours(1) : ofSeconds(1));
     }
 
+    /** Starts the instance that {@link #consuming} has described last. */
     Warren start(WarrenBuilder service) throws InterruptedException {
-        return features.has(DECIDER) ? ParcelDeciders.start(service, failures, retries()) : service.start();
+        return features.has(DECIDER)
+                ? ParcelDeciders.start(service, this, observations.instances.getLast())
+                : service.start();
     }
 }

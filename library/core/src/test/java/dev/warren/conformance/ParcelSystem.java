@@ -3,18 +3,20 @@ package dev.warren.conformance;
 import static dev.warren.conformance.Feature.ALIAS;
 import static dev.warren.conformance.Feature.CATCH_UP;
 import static dev.warren.conformance.Feature.LISTENER_QUEUE;
-import static dev.warren.conformance.Feature.SEPARATE_SCHEMA;
 import static dev.warren.conformance.Feature.SEVERAL_INSTANCES;
 import static dev.warren.conformance.Feature.SOURCE_QUEUE;
 
+import com.rabbitmq.client.Delivery;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.TestBroker;
+import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The database, the virtual host and the instances of one run. */
 final class ParcelSystem implements AutoCloseable {
@@ -36,6 +38,9 @@ final class ParcelSystem implements AutoCloseable {
     /** The consumers themselves, unless events must be published while those are stopped. */
     final Instances publishers;
 
+    /** The messages that the broker has got since {@link #recordPublished}. */
+    final List<Delivery> published = new CopyOnWriteArrayList<>();
+
     private final FeatureSet features;
     private final HikariDataSource mailbox;
 
@@ -46,24 +51,24 @@ final class ParcelSystem implements AutoCloseable {
         service = new ParcelService(features);
         checker = new Checker(ENVIRONMENT, database, broker, mail);
         int count = features.has(SEVERAL_INSTANCES) ? 2 : 1;
-        mailbox = Instances.pool(database.applicationUrl);
+        mailbox = new TrackingPool(database.directUrl);
         service.mailbox = mailbox;
         if (features.has(CATCH_UP) || features.hasAny(Decisions.GAPS)) {
             createTables(SENDER);
-            consumers = new Instances(
-                    count, database.applicationUrl, broker.applicationUri, service::consuming, service::start);
+            consumers = new Instances(count, database.directUrl, broker.directUri, service::consuming, service::start);
             publishers = new Instances(
-                    count, database.applicationUrl, broker.applicationUri, this::sender, WarrenBuilder::start);
+                    count, database.directUrl, broker.directUri, number -> sender(), WarrenBuilder::start);
         } else {
             consumers = new Instances(
                     count,
-                    database.applicationUrl,
-                    broker.applicationUri,
-                    () -> service.publishing(service.consuming()),
+                    database.directUrl,
+                    broker.directUri,
+                    number -> service.publishing(service.consuming(number)),
                     service::start);
             publishers = consumers;
         }
-        createTables(features.has(SEPARATE_SCHEMA) ? "warren" : "public");
+        createTables(service.schema());
+        Sql.update(database.direct, "alter table effects add transaction bigint default txid_current()");
         broker.channel.exchangeDeclare(Parcels.EXISTING_EXCHANGE, "fanout", true);
         if (features.hasAny(SOURCE_QUEUE, LISTENER_QUEUE)) {
             broker.channel.queueBind(Shop.EXISTING_QUEUE, Parcels.EXISTING_EXCHANGE, "");
@@ -92,11 +97,31 @@ final class ParcelSystem implements AutoCloseable {
     /** A listener's queue selects by the alias, and needs no binding. */
     void bindAlias() throws IOException {
         if (features.has(ALIAS) && !features.has(LISTENER_QUEUE)) {
-            broker.channel.queueBind(ParcelService.NAME + ".events", Parcels.EXISTING_EXCHANGE, "");
+            broker.channel.queueBind(ParcelService.QUEUE, Parcels.EXISTING_EXCHANGE, "");
         }
     }
 
-    /** Names the published events that the broker has not confirmed, apart from the far occurrences of schedules. */
+    /** Removes the bindings that an administrator has made, and leaves those that Warren has made. */
+    void unbindExistingExchange() throws IOException {
+        for (String queue : List.of(Shop.EXISTING_QUEUE, ParcelService.QUEUE)) {
+            broker.channel.queueUnbind(queue, Parcels.EXISTING_EXCHANGE, "");
+        }
+    }
+
+    /** Call it when the publishers have declared their exchange. */
+    void recordPublished() throws IOException {
+        String queue = broker.channel.queueDeclare().getQueue();
+        broker.channel.queueBind(queue, Parcels.EXISTING_EXCHANGE, "");
+        broker.channel.queueBind(queue, Participant.exchangeOf(Parcels.TYPE), service.sentType());
+        broker.channel.basicConsume(queue, true, (tag, message) -> published.add(message), tag -> {});
+    }
+
+    /** Returns the ids of the delayed events and occurrences that are not due before the run ends. */
+    List<String> dueLater() throws SQLException {
+        return database.select("select id from %s where said_at > now() + '1 day'".formatted(outbox()));
+    }
+
+    /** Names the published events that the broker has not confirmed, apart from those that are {@link #dueLater}. */
     List<String> unsent() throws SQLException {
         return database.select(
                 "select 'unsent: ' || routing_key from %s where exchange <> 'shop.own' and said_at < now() + '1 day'"

@@ -63,7 +63,7 @@ record ParcelWorkload(FeatureSet features, ParcelSystem system, Operator operato
     }
 
     /** Starts a release in which each parcel is a recurring event, with one occurrence soon and the next in a month. */
-    private void schedule(List<Parcel> parcels) throws InterruptedException {
+    private void schedule(List<Parcel> parcels) throws Exception {
         // A schedule that is created before the start could be over when Warren first asks it.
         var first = new AtomicReference<Instant>();
         UnaryOperator<Instant> next = now -> {
@@ -76,22 +76,40 @@ record ParcelWorkload(FeatureSet features, ParcelSystem system, Operator operato
             parcels.forEach(it -> service.recurring(it.id().toString(), next, time -> system.service.event(it)));
             return service;
         });
+        operator.await(
+                "the next occurrences are stored", () -> system.dueLater().size() >= parcels.size());
+        system.service.observations.note(RECURRING);
     }
 
     private void sendAsAnotherTeam(List<Parcel> parcels) throws Exception {
         for (Parcel parcel : parcels) {
-            var properties = new BasicProperties.Builder().deliveryMode(2);
+            BasicProperties properties = plain(parcel.id(), system.service.typeId());
             String body = JSON.writeValueAsString(parcel);
             if (parcel.number() == 0 && takesCloudEvents()) {
-                properties.contentType("application/cloudevents+json");
+                properties = new BasicProperties.Builder()
+                        .deliveryMode(2)
+                        .contentType("application/cloudevents+json")
+                        .build();
                 body = "{\"specversion\":\"1.0\",\"data\":%s,\"id\":\"%s\",\"source\":\"/acme\",\"type\":\"%s\"}"
                         .formatted(body, parcel.id(), Parcels.ALIAS);
-            } else {
-                properties.messageId(parcel.id().toString()).headers(Map.of("__TypeId__", system.service.typeId()));
             }
-            system.broker.channel.basicPublish(Parcels.EXISTING_EXCHANGE, "", properties.build(), body.getBytes(UTF_8));
+            system.broker.channel.basicPublish(Parcels.EXISTING_EXCHANGE, "", properties, body.getBytes(UTF_8));
         }
         system.broker.channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
+    }
+
+    /** Sends one plain message as another team. The exchange {@code ""} routes it to the queue with the key's name. */
+    void sendPlain(String exchange, String routingKey, UUID messageId, String type, Object body) throws Exception {
+        system.broker.channel.basicPublish(exchange, routingKey, plain(messageId, type), JSON.writeValueAsBytes(body));
+        system.broker.channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
+    }
+
+    private static BasicProperties plain(UUID messageId, String type) {
+        return new BasicProperties.Builder()
+                .deliveryMode(2)
+                .messageId(messageId.toString())
+                .headers(Map.of("__TypeId__", type))
+                .build();
     }
 
     /** A source reads each message as plain JSON. */

@@ -9,6 +9,9 @@ final class Parcels {
     static final String TYPE = "post.parcel.v2";
     static final String OLD_TYPE = "post.parcel.v1";
     static final String ALIAS = "com.acme.Parcel";
+    static final String POSTCARD_TYPE = "post.postcard.v1";
+    static final String POSTCARD_ALIAS = "com.acme.Postcard";
+    static final String ERASED_TYPE = "post.erased.v1";
     static final String EXISTING_EXCHANGE = "legacy";
 
     /** @param number 0 for the first parcel of a person, and 1 for the second */
@@ -26,10 +29,9 @@ final class Parcels {
     record ExportedParcel(UUID id, UUID person, int number, String note) {}
 
     /** A second type on a listener's queue, so that a message has to select its type. */
-    @Event("post.postcard.v1")
     record Postcard(UUID id) {}
 
-    @Event("post.erased.v1")
+    @Event(ERASED_TYPE)
     record Erased(UUID id) {}
 
     /** How the stored decider reports its effect. */
