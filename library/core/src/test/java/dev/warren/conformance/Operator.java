@@ -2,8 +2,10 @@ package dev.warren.conformance;
 
 import static dev.warren.conformance.Feature.CATCH_UP;
 import static dev.warren.conformance.Feature.DECIDER;
+import static dev.warren.conformance.Feature.NON_TRANSACTIONAL;
 import static dev.warren.conformance.Feature.PAUSE;
 import static dev.warren.conformance.Feature.RETRY_NOW;
+import static dev.warren.conformance.Feature.SEVERAL_INSTANCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -65,14 +67,25 @@ record Operator(FeatureSet features, ParcelSystem system) {
                     RETRIES,
                     row -> new Retry(row.id("id"), WireProperties.read(row.bytes("properties")), row.time("said_at")));
             for (var retry : retries) {
-                if (warren.transact(it -> warren.operations().scheduledEvents().retryNow(it, retry.id()))) {
-                    String label = String.valueOf(Headers.text(retry.properties(), Recipient.HEADER));
-                    system.service.failures.waitingForOperator.removeIf(it -> label.endsWith(it.handlerName(features)));
-                    // A postponed message also waits in the outbox, but only for seconds.
-                    if (retry.due().isAfter(Instant.now().plus(Duration.ofMinutes(30)))) {
-                        system.service.observations.note(RETRY_NOW);
-                    }
-                }
+                retryNow(warren, retry);
+            }
+        }
+    }
+
+    private void retryNow(Warren warren, Retry retry) throws Exception {
+        String label = String.valueOf(Headers.text(retry.properties(), Recipient.HEADER));
+        boolean waitsAnHour = retry.due().isAfter(Instant.now().plus(Duration.ofMinutes(30)));
+        // The timer of a short delay sends the message too, and two instances could handle both copies at once.
+        if (!waitsAnHour
+                && features.has(NON_TRANSACTIONAL)
+                && features.has(SEVERAL_INSTANCES)
+                && !label.endsWith(Receiver.SAGA.handlerName(features))) {
+            return;
+        }
+        if (warren.transact(it -> warren.operations().scheduledEvents().retryNow(it, retry.id()))) {
+            system.service.failures.waitingForOperator.removeIf(it -> label.endsWith(it.handlerName(features)));
+            if (waitsAnHour) {
+                system.service.observations.note(RETRY_NOW);
             }
         }
     }
