@@ -24,8 +24,9 @@ final class Evidence {
     private static final String BATCHES =
             "select transaction from effects where effect like 'HANDLER:%' group by transaction having count(*) > 1";
     private static final String STATUSES = "select distinct status from dead_letters where strpos(reason, ?) > 0";
-    private static final String REPAIRED_SAGAS =
-            "select key from warren_saga_audit join effects on effects.id::text = key where action = ? and effect like 'SAGA:%'";
+    private static final String REPAIRED_SAGAS = """
+            select key from warren_saga_audit join effects on effects.id::text = key
+            where action = ? and effect like 'SAGA:%'""";
 
     /** The message that only this route could deliver. */
     final Map<Feature, UUID> sentByRoute = new EnumMap<>(Feature.class);

@@ -103,7 +103,7 @@ record Operator(FeatureSet features, ParcelSystem system) {
         if (features.has(DECIDER) && !system.consumers.running.isEmpty()) {
             await("the decider stops consuming", () -> !system.broker.isConsumed(ParcelService.QUEUE));
         }
-        // The manual says that a paused decider still catches up.
+        // As documented, a paused decider still catches up.
         boolean ignoresPause = features.has(DECIDER) && features.has(CATCH_UP) && system.consumers.running.isEmpty();
         int calls = system.service.failures.calls.get();
         step.run();
@@ -119,8 +119,8 @@ record Operator(FeatureSet features, ParcelSystem system) {
     }
 
     /**
-     * Returns whether messages wait for each receiver in a queue without consumers. For a handler without its own queue,
-     * that is a retry queue. A message in a consumed queue proves nothing, because it may be about to arrive.
+     * Returns whether messages wait for each receiver in a queue without consumers. For a handler without its own
+     * queue, that is a retry queue. A message in a consumed queue proves nothing, because it may be about to arrive.
      */
     private boolean messagesWait() throws Exception {
         int waiting = 0;

@@ -69,7 +69,7 @@ final class ParcelSaga {
                 });
     }
 
-    /** The start function cannot tell, because Warren may call it for an event that it then holds. */
+    /** The effect checks the order, because Warren may call the start function for an event that it then holds. */
     private boolean overtakes(Parcel parcel) throws SQLException {
         Parcel first = service.inOrder.get(parcel.person());
         if (first == null || parcel.number() == 0) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 
-/** The rate limits of a run, and lower bounds for the times of the calls. A slow machine cannot violate a lower bound. */
+/** The rate limits of a run, and lower bounds for the times of the calls, which a slow machine cannot violate. */
 record RateLimits(FeatureSet features, Observations observations) {
 
     /** The handler may be called once in this time. */

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Sends a message that only one route for plain JSON can deliver, for each route. The other parcels arrive by all routes
- * at once, so one route would hide the failure of another.
+ * For each route of plain JSON, sends a message that no other route can deliver. The other parcels arrive by all
+ * routes at once, so one route would hide the failure of another.
  */
 record RouteChecks(FeatureSet features, ParcelSystem system, Expectations expectations, ParcelWorkload workload) {
 
