@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.warren.conformance.Verdict.Kind;
 import dev.warren.local.TestBroker;
+import dev.warren.local.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -37,7 +38,7 @@ import org.opentest4j.TestAbortedException;
 @Order(1)
 class ConformanceIT {
 
-    private static final long SEED = Seed.choose();
+    private static final long SEED = TestSeed.of(ConformanceIT.class);
     private static final int AT_ONCE = Integer.getInteger("warren.parallel", 18);
 
     /** These faults need three or more values together, so pairs alone would not meet them on every seed. */
@@ -59,7 +60,6 @@ class ConformanceIT {
     Stream<DynamicTest> every_combination_works_or_is_refused_or_is_reported(@TempDir Path temporary) {
         folder = temporary;
         brokers = new Brokers(folder);
-        System.out.println("Conformance with -Dwarren.seed=" + SEED);
         combinations().forEach(it -> verdicts.put(it, threads.submit(() -> run(it))));
         return verdicts.entrySet().stream()
                 .map(it -> dynamicTest(it.getKey().toString(), () -> {

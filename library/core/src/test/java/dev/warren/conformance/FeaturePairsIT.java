@@ -7,6 +7,7 @@ import dev.warren.conformance.Decision.RefusedAction;
 import dev.warren.conformance.Decision.RefusedAtStartup;
 import dev.warren.conformance.Decision.Works;
 import dev.warren.conformance.Decision.WorksWithout;
+import dev.warren.local.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,9 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
  * regular expression, and {@code -Dwarren.features} runs the given sets, separated by semicolons.
  */
 @Tag("slow")
+@Order(Integer.MAX_VALUE) // its runs keep both processors busy while the last other classes wait
 class FeaturePairsIT {
 
-    private static final long SEED = Seed.choose();
+    private static final long SEED = TestSeed.of(FeaturePairsIT.class);
 
     /** Otherwise the test runs the fixed list of CI. */
     private static final boolean USES_SEED = Boolean.getBoolean("warren.long") || Long.getLong("warren.seed") != null;
