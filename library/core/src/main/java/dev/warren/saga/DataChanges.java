@@ -61,41 +61,69 @@ record DataChanges<T>(Instance<T> saga) {
         change(source, false, function);
     }
 
-    /**
-     * A compensation sees an update only if its step's request provably stays the same.
-     *
-     * @param after what the function has returned for a copy of the current data
-     */
+    /** @param after what the function has returned for a copy of the current data */
     void update(T after, UnaryOperator<T> function) {
         T before = saga.data();
         saga.data(after);
-        var results = results(before, function);
-        for (List<Step<T>> steps : concerned(null)) {
-            boolean isSeen = steps.stream().allMatch(it -> keepsRequest(it, before, results));
-            protect(steps, null, before, data -> isSeen ? results.apply(data).orElse(data) : data);
-        }
-    }
-
-    private boolean keepsRequest(Step<T> step, T before, Function<T, Optional<T>> results) {
-        T requested = or(saga.get(step).snapshots().beforeReply(), dataForCompensation(step, before));
-        return step.compensation() == null
-                || results.apply(requested)
-                        .filter(updated -> requests().areSame(step.action(), requested, updated))
-                        .isPresent();
+        passOn(concerned(null), null, false, before, results(before, function));
     }
 
     private void change(Step<T> source, boolean isReply, UnaryOperator<T> function) {
         List<List<Step<T>>> concerned = concerned(isReply ? source : null);
         T before = saga.data();
         saga.data(function.apply(concerned.isEmpty() ? before : saga.execution.copy(before)));
-        var results = results(before, function);
+        passOn(concerned, source, isReply, before, results(before, function));
+    }
+
+    /**
+     * An update needs proof that a step's request stays the same. A reply is also seen unless it contradicts the request.
+     *
+     * @param source the step whose reply or timeout has changed the data, or null for an update
+     */
+    private void passOn(
+            List<List<Step<T>>> concerned,
+            @Nullable Step<T> source,
+            boolean isReply,
+            T before,
+            Function<T, Optional<T>> results) {
         UnaryOperator<T> next = data -> results.apply(data).orElse(data);
         for (List<Step<T>> steps : concerned) {
             boolean isOwn = isReply
+                    && source != null
                     && StepNames.base(source.name())
                             .equals(StepNames.base(steps.getFirst().name()));
-            boolean isSeen = isOwn || steps.stream().noneMatch(it -> changesWhatIsUndone(it, before, next));
+            boolean isProven =
+                    !isOwn && saga.hasUpdates() && steps.stream().allMatch(it -> keepsRequest(it, before, results));
+            if (isProven) {
+                steps.forEach(it -> changeDataBeforeReply(it, next));
+            }
+            boolean isSeen = isOwn
+                    || isProven
+                    || (source != null && steps.stream().noneMatch(it -> changesWhatIsUndone(it, before, next)));
             protect(steps, source, before, isSeen ? next : UnaryOperator.identity());
+        }
+    }
+
+    /** The request must stay the same in the data from before the step's reply, and must not change in the data after it. */
+    private boolean keepsRequest(Step<T> step, T before, Function<T, Optional<T>> results) {
+        if (step.compensation() == null) {
+            return true;
+        }
+        T undone = dataForCompensation(step, before);
+        T requested = or(saga.get(step).snapshots().beforeReply(), undone);
+        return results.apply(requested)
+                        .filter(it -> requests().areSame(step.action(), requested, it))
+                        .isPresent()
+                && results.apply(undone)
+                        .filter(it -> requested == undone || !requests().differ(step.action(), undone, it))
+                        .isPresent();
+    }
+
+    private void changeDataBeforeReply(Step<T> step, UnaryOperator<T> function) {
+        StepState state = saga.get(step);
+        if (state.snapshots().beforeReply() != null) {
+            T next = function.apply(or(state.snapshots().beforeReply(), saga.data()));
+            saga.set(step, state.with(state.snapshots().withBeforeReply(next)));
         }
     }
 

@@ -25,6 +25,11 @@ record Requests<T>(Execution<T> execution) {
         return action == null || (request != null && Contents.areSame(request, create(action, after)));
     }
 
+    /** Returns whether the versions give different requests, field by field, or only one of them gives a request. */
+    boolean differ(Step.@Nullable Action<T> action, T before, T after) {
+        return !Contents.areSame(create(action, before), create(action, after));
+    }
+
     /**
      * Returns true only if the request changes. That is unknown for one that has no {@code equals}, and for the whole
      * data, of which the receiver uses only a part.

@@ -56,7 +56,7 @@ public record StepState(
      *
      * @param request from which every attempt of the open action or compensation is created
      * @param compensation from which the next compensation is created
-     * @param beforeReply on which an update is tried, if the step's own reply has changed what the step would request
+     * @param beforeReply which still gives the sent request, if the step's own reply has changed what it would request
      * @hidden
      */
     @ApiStatus.Internal

@@ -358,6 +358,48 @@ class CompensationDataTest {
     }
 
     @Test
+    void small_updates_after_such_a_reply_are_seen_until_together_they_change_the_request() {
+        var run = waitingInLoop(
+                it -> it.coupon() == null ? -1 : it.deposit() / 10,
+                (it, booked) -> new Stay("S", it.nights(), 0, null));
+        run.receive(BOOKED);
+        deposit(run, 6);
+        deposit(run, 6);
+
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 6));
+    }
+
+    @Test
+    void an_update_is_not_seen_if_it_changes_the_request_only_after_the_reply() {
+        var run = waitingInLoop(
+                it -> it.coupon() == null ? it.nights() : -1, (it, booked) -> new Stay("S", it.nights(), 0, null));
+        run.receive(BOOKED);
+        extend(run, 4);
+
+        assertThat(cancel(run)).containsExactly(new Unbook("S", 2, 0));
+    }
+
+    @Test
+    void a_reply_that_overwrites_an_update_is_seen_although_the_request_has_no_equals() {
+        var run = started(stay().step(
+                        "room",
+                        s -> s.call(BOOK, it -> new int[] {it.nights()})
+                                .timeout(ofMinutes(1))
+                                .compensate(UNBOOK, it -> it))
+                .step(
+                        "key",
+                        s -> s.completesOn(Unbooked.class, (it, reply) -> new Stay("S", it.nights(), 0, "USED"))
+                                .timeout(ofMinutes(1))
+                                .noCompensation()));
+        run.callReturns();
+        run.restart().receive(new CouponEntered("S", "SUMMER"));
+        run.restart().receive(new Unbooked("S"));
+        cancel(run);
+
+        assertThat(run.calls.getLast().request()).isEqualTo(new Stay("S", 2, 0, "USED"));
+    }
+
+    @Test
     void a_later_reply_is_seen_although_the_own_reply_has_removed_what_the_request_needs() {
         var run = new SagaRun<>(stay().step(
                         "room",
