@@ -1066,7 +1066,7 @@
                         <executions>
                             <execution>
                                 <id>compatibility</id>
-                                <phase>pre-integration-test</phase>
+                                <phase>verify</phase>
                                 <goals>
                                     <goal>cmp</goal>
                                 </goals>

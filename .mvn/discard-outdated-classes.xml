@@ -8,7 +8,7 @@
 
     <macrodef name="discard-if-outdated">
         <attribute name="output" />
-        <attribute name="sources" />
+        <attribute name="scope" />
         <attribute name="classpath" />
         <element name="own-classes" optional="true" />
         <sequential>
@@ -20,7 +20,7 @@
                             <fileset dir="${basedir}" includes="pom.xml" />
                             <fileset file="${basedir}/../pom.xml" erroronmissingdir="false" />
                             <!-- A folder's time changes when a file is added, renamed or deleted. -->
-                            <dirset dir="@{sources}" includes="resources/**" erroronmissingdir="false" />
+                            <dirset dir="${basedir}/src" includes="@{scope},@{scope}/resources/**" />
                             <restrict>
                                 <path refid="@{classpath}" />
                                 <type type="file" />
@@ -36,11 +36,11 @@
     </macrodef>
 
     <target name="main">
-        <discard-if-outdated output="${project.build.outputDirectory}" sources="${basedir}/src/main" classpath="maven.compile.classpath" />
+        <discard-if-outdated output="${project.build.outputDirectory}" scope="main" classpath="maven.compile.classpath" />
     </target>
 
     <target name="test">
-        <discard-if-outdated output="${project.build.testOutputDirectory}" sources="${basedir}/src/test" classpath="maven.test.classpath">
+        <discard-if-outdated output="${project.build.testOutputDirectory}" scope="test" classpath="maven.test.classpath">
             <own-classes>
                 <fileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false" />
             </own-classes>

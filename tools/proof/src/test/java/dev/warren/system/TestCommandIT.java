@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,7 @@ class TestCommandIT {
 
         setLimit(2);
         Files.delete(project.resolve("base/src/main/resources/old.sql"));
+        Files.delete(project.resolve("base/src/main/resources"));
         assertThat(run(0, "BaseTest")).contains("1 passed, 0 failed");
 
         assertThat(run(1, "AppTest")).contains("but was: <2 2 deleted>");
@@ -87,7 +90,15 @@ class TestCommandIT {
         assertThat(run(1, "*Test")).contains("1 passed, 1 failed").containsPattern("ok .* AppTest");
 
         writeTest("base", "BaseTest", "Runtime.getRuntime().halt(1);");
-        assertThat(run(1, "*Test")).contains("Crashed tests").containsPattern("ok .* AppTest");
+        assertThat(run(1, "*Test", "-q")).contains("Crashed tests", "1 passed, 0 failed");
+    }
+
+    @Test
+    void a_second_run_in_the_same_checkout_is_refused() throws IOException {
+        write(".warren/test.pid", Long.toString(ProcessHandle.current().pid()));
+
+        assertThat(run(1, "AppTest")).startsWith("TESTS_RUNNING: ");
+        assertThat(project.resolve(".warren/test.pid")).exists();
     }
 
     @Test
@@ -101,9 +112,10 @@ class TestCommandIT {
                 .contains("app base");
     }
 
-    private String run(int exitCode, String name) {
-        var outcome = Command.of(project.resolve("warren").toString(), "test", name, "-P!format")
-                .run();
+    private String run(int exitCode, String name, String... options) {
+        var words = new ArrayList<>(List.of(project.resolve("warren").toString(), "test", name, "-P!format"));
+        words.addAll(List.of(options));
+        var outcome = new Command(words, Map.of()).run();
         String output = String.join("\n", outcome.lines());
         assertThat(outcome.exitCode()).as(output).isEqualTo(exitCode);
         return output;
