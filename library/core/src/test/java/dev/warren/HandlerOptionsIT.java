@@ -256,9 +256,10 @@ class HandlerOptionsIT {
         try (var operator = workshop.database.getConnection()) {
             String database = "alter database " + operator.getCatalog();
             Sql.update(operator, database + " set default_transaction_read_only = on");
+            // Selects by user, because the owner may not terminate an autovacuum worker in its database.
             Sql.select(
                     operator,
-                    "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()",
+                    "select pg_terminate_backend(pid) from pg_stat_activity where usename = current_user and pid <> pg_backend_pid()",
                     row -> true);
             gate.countDown();
             await().untilAsserted(() ->
