@@ -30,6 +30,18 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
     private static final int SUBJECTS = 13;
     private static final int ROLL_BACK_ONE_IN = 11;
 
+    /** After a restore, the events before a dead letter may be undone, and discarding it would let later ones overtake them. */
+    private static final String PARKED_IN_TURN = """
+            with letters as (
+                select id, status, (convert_from(body, 'UTF8')::json ->> 'message')::bigint as number
+                from dead_letters where handler = ?)
+            select id from letters join messages as parked using (number)
+            where status = 'PARKED' and not exists (
+                select from messages as earlier
+                where earlier.subject = parked.subject and earlier.position < parked.position
+                    and earlier.number not in (select message from effects where handler = 'ORDERED')
+                    and earlier.number not in (select number from letters where status <> 'PARKED'))""";
+
     @Override
     public void run() {
         try {
@@ -64,8 +76,8 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
 
     /** A parked ordered event holds back its successors until it is discarded. */
     private void discardOrderedDeadLetters() throws SQLException {
-        String parked = "select id from dead_letters where status = 'PARKED' and handler = ?";
-        for (var id : Sql.select(database, parked, row -> row.id("id"), JobService.NAME + "/" + HandlerKind.ORDERED)) {
+        String handler = JobService.NAME + "/" + HandlerKind.ORDERED;
+        for (var id : Sql.select(database, PARKED_IN_TURN, row -> row.id("id"), handler)) {
             try {
                 warren.deadLetters().discard(id, "release its successors", "chaos");
             } catch (RefusedException e) {
