@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code ./warren test NAME} with the real root POM on two small modules, of which "app" depends on "base". */
 @Tag("slow")
 @NeedsNoSystem
-class TestCommandIT {
+class SelectedTestsIT {
     private static final List<String> BUILD_FILES = List.of(
             "warren",
             "mvnw",
@@ -86,8 +86,10 @@ class TestCommandIT {
 
     @Test
     void neither_a_failure_nor_a_crash_hides_the_results_of_a_dependent_module() throws IOException {
-        writeTest("base", "BaseTest", "fail();");
-        assertThat(run(1, "*Test")).contains("1 passed, 1 failed").containsPattern("ok .* AppTest");
+        writeTest("base", "BaseTest", "fail(\"1 < 2\");");
+        assertThat(run(1, "*Test"))
+                .contains("TEST-BaseTest.xml\n  check: 1 < 2\n1 passed, 1 failed")
+                .containsPattern("ok .* AppTest");
 
         writeTest("base", "BaseTest", "Runtime.getRuntime().halt(1);");
         assertThat(run(1, "*Test", "-q")).contains("Crashed tests", "1 passed, 0 failed");
