@@ -19,6 +19,8 @@
     </modules>
 
     <properties>
+        <!-- ./warren test asks for huge pages where Linux provides them. -->
+        <test.pages />
         <!-- Each module overrides these with the first releases of its series, which select the oldest libraries. -->
         <boot.version>4.2.0</boot.version>
         <cloud.version>2026.0.0</cloud.version>
@@ -129,7 +131,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m</argLine>
+                        <argLine>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages}</argLine>
                         <systemPropertyVariables>
                             <boot.version>${boot.version}</boot.version>
                             <!-- The example's readiness group needs the probes, which Spring Boot 4 enables by default. -->

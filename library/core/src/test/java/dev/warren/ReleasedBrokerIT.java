@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker that the released library has set up keeps working, and can be brought up to date as the manual says. */
+@Order(1)
 @Tag("slow")
 class ReleasedBrokerIT {
     private static final List<String> RETRY_QUEUES =

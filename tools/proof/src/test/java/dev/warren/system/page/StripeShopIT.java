@@ -56,6 +56,8 @@ class StripeShopIT {
     private Edge door;
     private String user;
     private String leftAlone;
+
+    @AutoClose
     private Visit visit;
 
     @AutoClose("run")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Gives tests the rig that they share: it starts with the first class that asks for it and ends after the last test. It is full of what
+ * Gives tests the rig that they share: it starts with the first class that asks for it and ends after the last one. It is full of what
  * others have done; whoever hurts it mends it, and leaves it with every instance running and nothing under way. What cannot be mended,
  * such as parked messages, is for the last ones, which say so by {@link org.junit.jupiter.api.Order}. Classes that are marked with
  * {@link BesideTheSharedRig} share a second one.
@@ -74,11 +74,19 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
         rig.awaitReady();
     }
 
-    /** Removes the instances that a failed class has left, because later classes expect one of each service. */
+    /**
+     * Stops the rig after the last class that uses it, because an idle rig takes a fifth of a processor. Before that, it
+     * removes the instances that a failed class has left, because later classes expect one of each service.
+     */
     @Override
     public void afterAll(ExtensionContext context) {
         Rig rig = store(context).get(name(context), Rig.class);
-        if (rig != null) {
+        boolean isLastUser = RigUsers.finish(context.getRequiredTestClass());
+        if (rig != null && isLastUser) {
+            store(context).remove(name(context));
+            // JUnit closes the class's store after its @AutoClose fields, which may still need the rig.
+            context.getStore(Namespace.create(SharedRig.class)).put(name(context), rig);
+        } else if (rig != null) {
             rig.names().forEach(name -> rig.instances(name).stream().skip(1).forEach(rig::remove));
         }
     }
@@ -112,7 +120,11 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     }
 
     private static String name(ExtensionContext context) {
-        boolean second = AnnotationSupport.isAnnotated(context.getRequiredTestClass(), BesideTheSharedRig.class);
+        return name(context.getRequiredTestClass());
+    }
+
+    static String name(Class<?> tests) {
+        boolean second = AnnotationSupport.isAnnotated(tests, BesideTheSharedRig.class);
         return second ? "second" : QUICK ? "quick" : "shared";
     }
 }
