@@ -21,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements. */
 @NeedsNoSystem
+@Order(NeedsNoSystem.LATE)
 @Tag("slow")
 class ReleaseIT {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
