@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,6 +31,9 @@ class RollingVersionsIT {
     /** Half of what is promised, as the machine is shared: {@code -Dwarren.rolling-orders=100}. */
     private static final int ORDERS_PER_SECOND = Integer.getInteger("warren.rolling-orders", 50);
 
+    /** Emails are the slowest step. Without a limit, the backlog would grow with the time that the restarts take. */
+    private static final int MAX_UNSENT_EMAILS = 5 * ORDERS_PER_SECOND;
+
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @Test
@@ -38,7 +42,10 @@ class RollingVersionsIT {
         ServiceProcess second = rig.add("order-service");
         second.launch(saying(OLDER));
         rig.awaitReady();
-        var placing = new Load(rig.edge("notification-service")).stream(ORDERS_PER_SECOND, Duration.ofSeconds(1));
+        long earlierEmails = rig.mails().total();
+        LongSupplier maxOrders = () -> rig.mails().total() - earlierEmails + MAX_UNSENT_EMAILS;
+        var load = new Load(rig.edge("notification-service"));
+        var placing = load.stream(ORDERS_PER_SECOND, Duration.ofSeconds(1), maxOrders);
         long begun = System.nanoTime();
         try (placing;
                 var tap = new EventTap(

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -90,12 +91,17 @@ public final class Load {
 
     /** The same in the background. */
     public Clients begin(int count, int clients) {
-        return new Clients(count, clients, Duration.ZERO);
+        return new Clients(count, clients, Duration.ZERO, () -> Long.MAX_VALUE);
     }
 
     /** Orders without an end; each client places one in an interval at most. */
     public Clients stream(int clients, Duration interval) {
-        return new Clients(Integer.MAX_VALUE, clients, interval);
+        return stream(clients, interval, () -> Long.MAX_VALUE);
+    }
+
+    /** The same with backpressure: a client skips its turn while {@code limit} orders or more have been accepted. */
+    public Clients stream(int clients, Duration interval, LongSupplier limit) {
+        return new Clients(Integer.MAX_VALUE, clients, interval, limit);
     }
 
     /** Each of them places its next order when its last was accepted. */
@@ -105,9 +111,11 @@ public final class Load {
 
         private final Queue<Accepted> accepted = new ConcurrentLinkedQueue<>();
         private final AtomicInteger left;
+        private final LongSupplier limit;
         private final List<FutureTask<Void>> clients;
 
-        private Clients(int count, int clients, Duration interval) {
+        private Clients(int count, int clients, Duration interval, LongSupplier limit) {
+            this.limit = limit;
             this.left = new AtomicInteger(count);
             this.clients = IntStream.range(0, clients)
                     .mapToObj(n -> new FutureTask<>(
@@ -120,7 +128,9 @@ public final class Load {
             LockSupport.parkNanos(first.toNanos());
             while (left.getAndDecrement() > 0) {
                 long due = System.nanoTime() + interval.toNanos();
-                accepted.add(new Accepted(place(), System.nanoTime()));
+                if (accepted.size() < limit.getAsLong()) {
+                    accepted.add(new Accepted(place(), System.nanoTime()));
+                }
                 LockSupport.parkNanos(due - System.nanoTime());
             }
             return null;
