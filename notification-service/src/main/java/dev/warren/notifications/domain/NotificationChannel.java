@@ -13,6 +13,9 @@ public interface NotificationChannel extends Effects<NotificationInput, SendMail
     /** Whether the last attempt found the other side as good as down. */
     boolean isDown();
 
+    /** Starts none of the notifications that wait inside the channel. Each is requested again at its deadline. */
+    default void stopQueue() {}
+
     @Override
     default String outcome(NotificationInput result) {
         return switch (result) {

@@ -50,6 +50,8 @@ public final class SmtpMailer implements NotificationChannel {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             2, Thread.ofPlatform().name("smtp-timer-", 0).daemon().factory());
 
+    private volatile boolean isQueueStopped;
+
     SmtpMailer(NotificationSettings settings, SendingRights rights, Clock clock) {
         timer.setRemoveOnCancelPolicy(true);
         this.from = MailAddresses.sender(settings.from());
@@ -94,6 +96,11 @@ public final class SmtpMailer implements NotificationChannel {
         return condition.isDown();
     }
 
+    @Override
+    public void stopQueue() {
+        isQueueStopped = true;
+    }
+
     /** A defect, with its kind and its place but not its message, which can hold an address. */
     private static IllegalStateException withoutWords(SendMail mail, Throwable defect) {
         var told = new IllegalStateException(mail + " cannot be sent: " + Failures.kind(defect));
@@ -105,7 +112,7 @@ public final class SmtpMailer implements NotificationChannel {
         var id = mail.notice().id();
         renewals.begin(id);
         try {
-            return renewals.isOurs(mail) ? write(mail) : mail.leftAlone();
+            return !isQueueStopped && renewals.isOurs(mail) ? write(mail) : mail.leftAlone();
         } catch (UnusableAddressException e) {
             log.warn(
                     "Notification {} failed because the recipient's email address is unusable: {}", id, e.getMessage());
