@@ -117,9 +117,7 @@ public final class Rig implements AutoCloseable {
                 "MESSAGING_REGISTRY_INTERVAL", "500ms",
                 "MESSAGING_REGISTRY_EXPIRY", "1500ms",
                 "NOTIFICATIONS_SMTP_HOST", "127.0.0.1",
-                "NOTIFICATIONS_SMTP_PORT", Integer.toString(mailGate.port()),
-                // A server that goes dark may answer for ten minutes, which is longer than any run waits.
-                "NOTIFICATIONS_SMTP_TIMEOUT", "5s"));
+                "NOTIFICATIONS_SMTP_PORT", Integer.toString(mailGate.port())));
         environment.put("WARREN_SETTINGS_FILE", settings().toString());
         environment.put("MESSAGING_MIGRATIONS_BY_OWNER_ONLY", Boolean.toString(rowsOnly));
         if (paysWithStripe()) {
