@@ -3,6 +3,7 @@ package dev.warren.system.commands;
 import static dev.warren.system.launcher.Asking.done;
 import static dev.warren.system.launcher.Asking.parameter;
 
+import dev.warren.system.prices.NamedColumns;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -74,6 +75,18 @@ public final class PricesCommand extends WritingCommand {
                     @Nullable
                     List<String> ignored,
             @Option(
+                            names = "--sku-column",
+                            paramLabel = "HEADING",
+                            description = "Read the SKUs from the column with this heading.")
+                    @Nullable
+                    String skuColumn,
+            @Option(
+                            names = "--amount-column",
+                            paramLabel = "HEADING",
+                            description = "Read the amounts from the column with this heading.")
+                    @Nullable
+                    String amountColumn,
+            @Option(
                             names = "--sheet",
                             paramLabel = "NAME",
                             description = "Read this sheet of a workbook that has several with prices.")
@@ -86,7 +99,8 @@ public final class PricesCommand extends WritingCommand {
                     @Nullable
                     String currency)
             throws IOException {
-        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, sheet, currency, err()::println)
+        var named = new NamedColumns(skuColumn, amountColumn);
+        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, named, sheet, currency, err()::println)
                 .contents(file);
         List<Price> prices = contents.prices();
         if (dry) {

@@ -29,6 +29,7 @@ final class Columns {
 
     private final Table table;
     private final List<String> confirmed;
+    private final NamedColumns named;
     private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
     private final Map<Integer, Heading> headings = new HashMap<>();
     private final String currencyOfHeading;
@@ -37,15 +38,19 @@ final class Columns {
      * @param confirmed the headings of the columns that the user wants to ignore
      * @throws IOException if a required column is missing, or several columns have the same meaning
      */
-    Columns(Table table, List<String> confirmed) throws IOException {
+    Columns(Table table, List<String> confirmed, NamedColumns named) throws IOException {
         this.table = table;
+        this.named = named;
         this.confirmed = confirmed;
         for (Field field : Field.values()) {
             assign(field);
         }
-        currencyOfHeading = heading(require(Field.AMOUNT)).currency();
-        require(Field.SKU);
         String amounts = name(require(Field.AMOUNT));
+        if (require(Field.SKU) == require(Field.AMOUNT)) {
+            throw new IOException("--sku-column and --amount-column are both \"%s\". Name two different columns.".formatted(amounts));
+        }
+        Heading heading = Heading.of(amounts);
+        currencyOfHeading = heading.names(Field.AMOUNT) ? heading.currency() : Heading.currencyInBrackets(amounts);
         if (Heading.hasScale(amounts)) {
             throw new IOException(
                     "the heading \"%s\" may scale the amounts. Give the full price of one article, under a heading without a number."
@@ -55,7 +60,7 @@ final class Columns {
 
     private void assign(Field field) throws IOException {
         List<Integer> all = IntStream.range(0, table.headings().size())
-                .filter(it -> heading(it).names(field) && !isConfirmed(it))
+                .filter(it -> named.names(table.headings().get(it), field) && !isConfirmed(it))
                 .boxed()
                 .toList();
         List<Integer> standard =
@@ -94,6 +99,12 @@ final class Columns {
                 : List.of();
     }
 
+    /** Returns the heading of the amounts if its words are unknown and may name a currency, or else an empty text. */
+    String unknownAmountHeading() {
+        int column = indexes.getOrDefault(Field.AMOUNT, 0);
+        return heading(column).names(Field.AMOUNT) ? "" : name(column);
+    }
+
     /** Returns the cells of a row, except in the columns that the user wants to ignore. */
     List<Cell> considered(Row row) {
         return row.cells().keySet().stream()
@@ -107,7 +118,7 @@ final class Columns {
         var groups = new TreeMap<String, Cell>();
         row.cells().forEach((column, cell) -> {
             if (!indexes.containsValue(column)
-                    && !isConfirmed(column)
+                    && isChecked(column)
                     && !headings.computeIfAbsent(column, this::heading).namesDescription()) {
                 groups.merge(name(column), cell, (one, other) -> Cell.text(one.text() + " | " + other.text()));
             }
@@ -200,6 +211,7 @@ final class Columns {
         for (int column : ignored) {
             if (!isConfirmed(column)) {
                 Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT), isVague)
+                        .filter(it -> isChecked(column))
                         .or(() -> Resemblance.toCurrencies(column, rows).filter(it -> lacksCurrency))
                         .map(it ->
                                 ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
@@ -219,6 +231,11 @@ final class Columns {
 
     private Heading heading(int column) {
         return Heading.of(name(column));
+    }
+
+    /** A user who names the amounts has chosen among the columns, so those that are not read are only listed. */
+    private boolean isChecked(int column) {
+        return named.amount() == null && !isConfirmed(column);
     }
 
     private boolean isConfirmed(int column) {

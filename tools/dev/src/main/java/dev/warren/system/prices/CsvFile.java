@@ -1,5 +1,7 @@
 package dev.warren.system.prices;
 
+import java.util.StringJoiner;
+import java.util.Map;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.text.TextFile;
@@ -22,17 +24,28 @@ import org.apache.commons.csv.CSVRecord;
 final class CsvFile {
     private CsvFile() {}
 
-    static Optional<Table> read(byte[] bytes) throws IOException {
+    static Table read(byte[] bytes, NamedColumns named) throws IOException {
         List<String> lines =
                 decode(bytes).lines().map(it -> it.replaceFirst("^\uFEFF+", "")).toList();
+        var seen = new ArrayList<String>();
         for (int above = 0; above < Math.min(lines.size(), Table.HEADER_LINES); above++) {
+            String line = lines.get(above);
             for (String separator : List.of(",", ";", "\t", "|")) {
-                if (Heading.isHeader(List.of(lines.get(above).split(Pattern.quote(separator), -1)))) {
-                    return Optional.of(parse(lines, above, separator));
+                Row row = freeText(above + 1L, line, separator);
+                if (named.isHeader(row.cells().values().stream().map(Cell::plain).toList())) {
+                    return parse(lines, above, separator, named);
                 }
             }
+            if (hasText(line)) {
+                seen.add("line %s: \"%.200s\"".formatted(above + 1, line.replaceAll("[\\p{Cc}&&[^\\t]]+", " ")));
+            }
         }
-        return Optional.empty();
+        throw named.headerNotFound(seen);
+    }
+
+    /** Excel writes a line such as {@code sep=;} for its own use. */
+    private static boolean hasText(String line) {
+        return !line.matches("[\\s,;|\"]*|sep=.");
     }
 
     private static String decode(byte[] bytes) throws IOException {
@@ -46,12 +59,8 @@ final class CsvFile {
         }
     }
 
-    private static Table parse(List<String> lines, int above, String separator) throws IOException {
-        var format = CSVFormat.EXCEL
-                .builder()
-                .setDelimiter(separator)
-                .setIgnoreSurroundingSpaces(true)
-                .get();
+    private static Table parse(List<String> lines, int above, String separator, NamedColumns named) throws IOException {
+        var format = format(separator).get();
         try (var records = CSVParser.parse(String.join("\n", lines.subList(above, lines.size())), format)) {
             List<String> headings = records.iterator().next().stream()
                     .map(it -> Cell.text(it).plain())
@@ -60,31 +69,34 @@ final class CsvFile {
             for (CSVRecord record : records) {
                 Row row = row(above + record.getRecordNumber(), record);
                 if (record.size() > headings.size()) {
-                    requireAligned(row, headings, separator);
+                    requireAligned(row, headings, separator, named);
                 }
                 if (!row.cells().isEmpty()) {
                     rows.add(row);
                 }
             }
-            String title = lines.subList(0, above).stream()
-                    .filter(it -> !it.matches("[\\s,;|\"]*|sep=."))
-                    .collect(Collectors.joining("\n"));
-            return new Table(headings, rows, title, titleRows(lines.subList(0, above), format), false);
+            var title = new StringJoiner("\n");
+            var titleRows = new ArrayList<Row>();
+            for (int i = 0; i < above; i++) {
+                if (hasText(lines.get(i))) {
+                    title.add(lines.get(i));
+                    titleRows.add(freeText(i + 1L, lines.get(i), separator));
+                }
+            }
+            return new Table(headings, rows, title.toString(), titleRows, false);
         }
     }
 
-    /** A title is free text, so its quotes need not match. */
-    private static List<Row> titleRows(List<String> lines, CSVFormat format) throws IOException {
-        var lenient = format.builder().setLenientEof(true).setTrailingData(true).get();
-        var rows = new ArrayList<Row>();
-        for (int i = 0; i < lines.size(); i++) {
-            try (var records = CSVParser.parse(lines.get(i), lenient)) {
-                for (CSVRecord record : records) {
-                    rows.add(row(i + 1L, record));
-                }
-            }
+    private static CSVFormat.Builder format(String separator) {
+        return CSVFormat.EXCEL.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true);
+    }
+
+    /** Reads a line that may be a title, so its quotes need not match. */
+    private static Row freeText(long number, String line, String separator) throws IOException {
+        var lenient = format(separator).setLenientEof(true).setTrailingData(true).get();
+        try (var records = CSVParser.parse(line, lenient)) {
+            return records.stream().findFirst().map(it -> row(number, it)).orElse(new Row(number, Map.of()));
         }
-        return rows;
     }
 
     private static Row row(long number, CSVRecord record) {
@@ -99,13 +111,13 @@ final class CsvFile {
     }
 
     /** Surplus cells are harmless if they are empty, unless the comma in an amount has moved them there. */
-    private static void requireAligned(Row row, List<String> headings, String separator) throws IOException {
+    private static void requireAligned(Row row, List<String> headings, String separator, NamedColumns named) throws IOException {
         for (int column : row.cells().keySet()) {
             if (column >= headings.size()
                     || (separator.equals(",")
                             && row.cell(column).text().matches("\\D*\\d+")
                             && row.cell(column + 1).text().matches("\\d{1,3}(\\.\\d+)?\\D*")
-                            && Heading.of(headings.get(column)).names(Heading.Field.AMOUNT))) {
+                            && named.names(headings.get(column), Heading.Field.AMOUNT))) {
                 throw new IOException(
                         "line %s has more cells than the header. Put amounts that contain a comma in quotes."
                                 .formatted(row.number()));

@@ -21,6 +21,8 @@ record Heading(String letters, String currency) {
     private static final Pattern UNIT =
             Pattern.compile("(?:/ ?(?i:%1$s)|(?<!_|[ie]n )(?:%1$s|Cup|Pen))$".formatted("cup|pen|top|gel|mop"));
 
+    private static final Pattern IN_BRACKETS = Pattern.compile("[(\\[]([A-Z]{3}|[A-Z]{0,2}\\p{Sc})[)\\]]");
+
     private static final Pattern DESCRIPTION = Pattern.compile(
             "(product|item|article|artikel|produkt|produit)?(name|title|description|bezeichnung|beschreibung"
                     + "|designation|libelle|nom|nombre|descripcion|descrizione|omschrijving)?(?<=.)");
@@ -112,12 +114,15 @@ record Heading(String letters, String currency) {
                 .replaceAll("[^a-z]", "");
     }
 
-    /** Returns whether these cells name a SKU and an amount. The currency can be in the amounts or an option. */
-    static boolean isHeader(List<String> cells) {
-        List<Heading> headings =
-                cells.stream().filter(it -> it.length() < 200).map(Heading::of).toList();
-        return Stream.of(Field.SKU, Field.AMOUNT)
-                .allMatch(field -> headings.stream().anyMatch(it -> it.names(field)));
+    /** Returns the code or sign in brackets, as in "RRP (EUR)", or an empty text. */
+    static String currencyInBrackets(String text) {
+        return IN_BRACKETS
+                .matcher(text)
+                .results()
+                .map(it -> it.group(1))
+                .filter(CurrencySigns::isSign)
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns whether a heading has a number such as that in "Price ('000)" or "Price (€/100)". */

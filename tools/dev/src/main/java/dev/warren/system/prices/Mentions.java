@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import java.util.Locale;
 import dev.warren.system.prices.Heading.Field;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
@@ -53,6 +54,10 @@ final class Mentions {
         add(inText(table.sheet()), List.of(), new Place(0, "the name of the sheet"));
         add(inText(table.title()), List.of(), new Place(0, ""));
         add(columns.foreignWordsInHeading(), List.of(), new Place(0, ""));
+        String amounts = columns.unknownAmountHeading().replace('_', ' ');
+        for (String spelling : List.of(amounts, amounts.toUpperCase(Locale.ROOT))) {
+            add(inText(spelling), List.of(), new Place(0, "the heading of the amounts"));
+        }
         var lines = articles.stream().map(Row::number).collect(Collectors.toSet());
         long last = articles.isEmpty() ? 0 : articles.getLast().number();
         for (Row row : table.rows()) {

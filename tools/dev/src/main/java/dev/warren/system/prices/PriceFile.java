@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zone the time zone of the file's days; the day {@code until} is the last on which a price applies
  * @param ignoredColumns the headings of columns to ignore, even if they look like dates or prices
+ * @param namedColumns the headings of the SKUs and the amounts, where the user has named them
  * @param sheet the name of the sheet to read, or null for the only one with prices
  * @param currency the code of the currency for amounts that have none or an ambiguous sign, or null
  * @param notes receives a sentence about each price of zero, and each part that is ignored or read under another name
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record PriceFile(
         ZoneId zone,
         List<String> ignoredColumns,
+        NamedColumns namedColumns,
         @Nullable String sheet,
         @Nullable String currency,
         Consumer<String> notes) {
@@ -39,7 +41,7 @@ public record PriceFile(
     }
 
     public PriceFile(ZoneId zone, List<String> ignoredColumns, @Nullable String sheet, Consumer<String> notes) {
-        this(zone, ignoredColumns, sheet, null, notes);
+        this(zone, ignoredColumns, NamedColumns.NONE, sheet, null, notes);
     }
 
     /** @param passedOver the texts in headings, notes, totals and other visible sheets, which may be SKUs */
@@ -82,10 +84,7 @@ public record PriceFile(
         if (sheet != null && !isWorkbook) {
             throw new IOException("the file is not an .xlsx workbook, so it has no sheets. Remove --sheet.");
         }
-        Optional<Table> table = isWorkbook ? XlsxFile.read(file, sheet, notes) : CsvFile.read(bytes);
-        return table.orElseThrow(() -> new IOException(
-                "no header with the columns sku and amount was found in the first %s lines. Add such a header."
-                        .formatted(Table.HEADER_LINES)));
+        return isWorkbook ? XlsxFile.read(file, sheet, namedColumns, notes) : CsvFile.read(bytes, namedColumns);
     }
 
     public void write(List<Price> prices, Appendable to) throws IOException {

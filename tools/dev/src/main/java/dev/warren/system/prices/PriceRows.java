@@ -36,15 +36,15 @@ final class PriceRows {
     PriceRows(Table table, PriceFile file, @Nullable CurrencyUnit chosen) throws IOException {
         this.table = table;
         this.file = file;
-        columns = new Columns(table, file.ignoredColumns());
+        columns = new Columns(table, file.ignoredColumns(), file.namedColumns());
         currencies = new Currencies(columns.currencyOfHeading(), chosen);
         table.otherSheets().forEach(this::keep);
         table.above().forEach(row -> row.cells().values().forEach(it -> keep(it.text())));
     }
 
     Contents read() throws IOException {
-        if (!table.title().isEmpty()) {
-            note("Ignored the text above the header.");
+        for (Row row : table.above()) {
+            note("Passed over line %s, which is above the header: \"%s\".".formatted(row.number(), row.text()));
         }
         errors.addAll(columns.review(file.notes()));
         List<Price> prices = prices(articles());
@@ -90,7 +90,7 @@ final class PriceRows {
                             .formatted(row.number()));
                 case LABELED ->
                     note("Reading line %s as an article, although it has the label of a total: \"%.200s\"."
-                            .formatted(row.number(), text(row)));
+                            .formatted(row.number(), row.text()));
                 case ARTICLE -> {}
             }
             if (kinds.get(i).isArticle()) {
@@ -112,12 +112,12 @@ final class PriceRows {
         Cell sku = columns.cell(row, Field.SKU);
         if (Totals.isMissing(sku)) {
             return "sku must be given in every row of an article, but is missing in \"%.200s\". Enter it, or delete the row."
-                    .formatted(text(row));
+                    .formatted(row.text());
         }
         if (!Totals.canBeLabel(sku.text()) && Totals.mentionsTotal(columns.considered(row))) {
             return ("\"%.200s\" has both a SKU and the label of a total. If it is a total, delete the row, or unmerge and"
                             + " clear its SKU. Otherwise, pass the heading of the label to --ignore-column.")
-                    .formatted(text(row));
+                    .formatted(row.text());
         }
         return "\"%s\" may be a total or an article. If it is a total, delete the row. Otherwise, %s."
                 .formatted(
@@ -128,22 +128,14 @@ final class PriceRows {
     }
 
     private void passOver(Row row, String reason) {
-        passedOver.add(text(row));
+        passedOver.add(row.text());
         row.cells().values().forEach(it -> keep(it.text()));
-        note("Passed over line %s, which %s: \"%.200s\".".formatted(row.number(), reason, text(row)));
+        note("Passed over line %s, which %s: \"%s\".".formatted(row.number(), reason, row.text()));
     }
 
     private void keep(String possibleSku) {
         passedOver.add(possibleSku);
         passedOver.add(Skus.unescape(possibleSku));
-    }
-
-    private static String text(Row row) {
-        return new TreeMap<>(row.cells())
-                .values().stream()
-                        .filter(it -> it.type() != Type.MERGED)
-                        .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
-                        .collect(Collectors.joining(" | "));
     }
 
     private List<Price> prices(List<Row> rows) {

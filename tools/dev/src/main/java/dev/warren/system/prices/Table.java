@@ -1,5 +1,7 @@
 package dev.warren.system.prices;
 
+import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,15 @@ record Table(
     record Row(long number, Map<Integer, Cell> cells) {
         Cell cell(int column) {
             return cells.getOrDefault(column, Cell.EMPTY);
+        }
+
+        /** Returns the cells from left to right, on one line. */
+        String text() {
+            return new TreeMap<>(cells)
+                    .values().stream()
+                            .filter(it -> it.type() != Type.MERGED)
+                            .map(it -> it.plain().replaceAll("[\\s\\p{Cc}]+", " "))
+                            .collect(Collectors.joining(" | "));
         }
     }
 

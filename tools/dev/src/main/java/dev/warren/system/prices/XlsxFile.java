@@ -1,5 +1,6 @@
 package dev.warren.system.prices;
 
+import java.util.ArrayList;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.prices.Table.Type;
@@ -36,9 +37,10 @@ final class XlsxFile {
     private XlsxFile() {}
 
     /** @param chosen the name of a sheet, or null for the only visible one with prices */
-    static Optional<Table> read(Path file, @Nullable String chosen, Consumer<String> notes) throws IOException {
+    static Table read(Path file, @Nullable String chosen, NamedColumns named, Consumer<String> notes) throws IOException {
         var tables = new LinkedHashMap<String, Table>();
         var otherSheets = new HashSet<String>();
+        var seen = new ArrayList<String>();
         XlsxParts parts = inspect(file);
         try (var workbook = open(file, parts)) {
             List<String> names = workbook.getSheets().map(Sheet::getName).toList();
@@ -50,9 +52,13 @@ final class XlsxFile {
                 boolean isVisible = sheet.getVisibility() == SheetVisibility.VISIBLE;
                 NavigableMap<Integer, Row> rows =
                         isVisible || name.equals(chosen) ? rows(sheet, parts) : new TreeMap<>();
-                Optional<Table> table = (chosen == null ? isVisible : name.equals(chosen))
-                        ? table(rows, parts.sheet(name).merges())
-                        : Optional.empty();
+                Optional<Table> table = Optional.empty();
+                if (chosen == null ? isVisible : name.equals(chosen)) {
+                    for (Row row : rows.headMap(Table.HEADER_LINES, true).values()) {
+                        seen.add("sheet \"%s\", line %s: \"%.200s\"".formatted(name, row.number(), row.text()));
+                    }
+                    table = table(rows, parts.sheet(name).merges(), named);
+                }
                 if (table.isEmpty()) {
                     rows.values().forEach(row -> row.cells().values().forEach(it -> otherSheets.add(it.text())));
                 }
@@ -73,11 +79,9 @@ final class XlsxFile {
             throw new IOException(
                     "the sheets %s all contain prices. Choose one with --sheet.".formatted(tables.keySet()));
         }
-        return tables.entrySet().stream().findFirst().map(it -> {
-            Table table = it.getValue();
-            return new Table(
-                    table.headings(), table.rows(), table.title(), table.above(), true, it.getKey(), otherSheets);
-        });
+        var only = tables.entrySet().stream().findFirst().orElseThrow(() -> named.headerNotFound(seen));
+        Table table = only.getValue();
+        return new Table(table.headings(), table.rows(), table.title(), table.above(), true, only.getKey(), otherSheets);
     }
 
     private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
@@ -149,14 +153,14 @@ final class XlsxFile {
         return rows;
     }
 
-    private static Optional<Table> table(NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges) {
+    private static Optional<Table> table(NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named) {
         for (var candidate : rows.headMap(Table.HEADER_LINES, true).entrySet()) {
             Row header = candidate.getValue();
             List<String> headings = IntStream.rangeClosed(
                             0, Collections.max(header.cells().keySet()))
                     .mapToObj(it -> header.cell(it).plain())
                     .toList();
-            if (Heading.isHeader(headings)) {
+            if (named.isHeader(headings)) {
                 var below = rows.tailMap(candidate.getKey(), false);
                 for (var merge : merges) {
                     if (merge.getFirstRow() >= candidate.getKey()) {

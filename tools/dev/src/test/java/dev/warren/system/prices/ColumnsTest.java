@@ -65,7 +65,7 @@ class ColumnsTest {
                 .containsExactly(JAM);
         assertThat(notes)
                 .containsExactly(
-                        "Ignored the text above the header.",
+                        "Passed over line 1, which is above the header: \"Spring sale\".",
                         "Ignored columns: \"Item code\", \"Stock\", \"#6\", \"Name\", \"Empty\".");
     }
 

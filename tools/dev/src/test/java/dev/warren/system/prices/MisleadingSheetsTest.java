@@ -166,9 +166,9 @@ class MisleadingSheetsTest extends PriceFileFixture {
             workbook.newWorksheet("Pots").value(0, 0, "'007");
         }
 
-        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), null, "EUR", notes::add).read(file))
+        assertThatThrownBy(() -> new PriceFile(ZoneOffset.UTC, List.of(), named, null, "EUR", notes::add).read(file))
                 .hasMessageContaining("the name of the sheet says \"CHF\"");
-        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), "Export CHF", "CHF", notes::add)
+        assertThat(new PriceFile(ZoneOffset.UTC, List.of(), named, "Export CHF", "CHF", notes::add)
                         .contents(file)
                         .passedOver())
                 .contains("JUG", "007");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class PriceFileFixture {
     final List<String> notes = new ArrayList<>();
     String currencyOption;
+    NamedColumns named = NamedColumns.NONE;
     PriceFile.Contents contents;
 
     @TempDir
@@ -27,7 +28,7 @@ abstract class PriceFileFixture {
     }
 
     private List<String> read(Path file) {
-        contents = new PriceFile(ZoneOffset.UTC, List.of(), null, currencyOption, notes::add).contents(file);
+        contents = new PriceFile(ZoneOffset.UTC, List.of(), named, null, currencyOption, notes::add).contents(file);
         return contents.prices().stream().map(Price::toString).toList();
     }
 }

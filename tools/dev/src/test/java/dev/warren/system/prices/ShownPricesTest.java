@@ -70,7 +70,7 @@ class ShownPricesTest {
     }
 
     private void compare(Path workbook, List<Shown> cells) throws IOException {
-        Table table = XlsxFile.read(workbook, null, note -> {}).orElseThrow();
+        Table table = XlsxFile.read(workbook, null, NamedColumns.NONE, note -> {});
         Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
         for (int i = 0; i < cells.size(); i++) {
             Row row = table.rows().get(i);
