@@ -57,6 +57,7 @@ export function orderView({session, feed, status}, id) {
       h("div", {class: "stack"},
         partCard("Timeline", events, ({items}) => eventTimeline(items, session)),
         card("Items", [itemTable(order), facts([
+          ["Fulfilled", order.fulfilledAt && absolute(order.fulfilledAt)],
           ["Payment method", mono(order.paymentMethod)],
           ["Delivery country", order.deliveryCountry === "ZZ" ? null : order.deliveryCountry],
           ["Order ID", mono(order.id)],
@@ -100,6 +101,7 @@ function actions(order, {isStaff, isOperator}) {
     order.status !== "CANCELLED" && (isStaff || !order.fulfilledAt) && button("Cancel order", () => ask({
       title: `Cancel order ${shortId(order.id)}?`,
       text: "Any payment is refunded and the credit is released. A cancellation cannot be undone.",
+      fields: order.fulfilledAt && notice("warn", `The goods have left: the order was fulfilled ${absolute(order.fulfilledAt)}. Cancelling does not bring them back.`),
       confirm: "Cancel order",
       dismiss: "Keep order",
       danger: true,

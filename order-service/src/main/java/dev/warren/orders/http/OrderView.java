@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code credit release}, {@code refund} (or confirmation that nothing was charged) or
  *     {@code credit release and refund}; null once the order is settled
  * @param deadline when the order times out and is cancelled; null once it is confirmed or cancelled
- * @param fulfilledAt when the shop marked the confirmed order as fulfilled; otherwise null
+ * @param fulfilledAt when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -66,7 +66,7 @@ record OrderView(
                 order instanceof Open open ? open.deadline() : null,
                 order.progress().placedAt(),
                 order.progress().updatedAt(),
-                order instanceof Confirmed confirmed ? confirmed.fulfilledAt() : null);
+                order.fulfilledAt());
     }
 
     private static @Nullable String waitingFor(Order order) {

@@ -17,6 +17,11 @@ public sealed interface Order {
         return purchase().id();
     }
 
+    /** Returns when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null. */
+    default @Nullable Instant fulfilledAt() {
+        return null;
+    }
+
     /** Not at its end yet: given up when its deadline passes. */
     sealed interface Open extends Order {
         Instant deadline();
@@ -78,19 +83,19 @@ public sealed interface Order {
 
     /** @param byStaff whether support or an operator made the request that {@code BY_CUSTOMER} stands for */
     record Cancelled(
-            Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff)
+            Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff, @Nullable Instant fulfilledAt)
             implements Order {
 
         public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {
-            this(purchase, progress, reason, outstanding, false);
+            this(purchase, progress, reason, outstanding, false, null);
         }
 
         Cancelled again(Instant now) {
-            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff);
+            return new Cancelled(purchase, progress.next(now), reason, outstanding, byStaff, fulfilledAt);
         }
 
         Cancelled noted(Outstanding left, Instant now) {
-            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff);
+            return new Cancelled(purchase, progress.noted(now), reason, left, byStaff, fulfilledAt);
         }
     }
 

@@ -238,7 +238,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> cancelByStaff(Order it, Outstanding left, Instant now) {
-        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true);
+        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true, it.fulfilledAt());
         return say(cancelled, cancellation(cancelled));
     }
 

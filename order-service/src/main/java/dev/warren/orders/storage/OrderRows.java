@@ -82,10 +82,7 @@ final class OrderRows {
                             "delay_sequence",
                             "bigint",
                             it -> delay(it).map(Order.Delay::sequence).orElse(null)),
-                    column(
-                            "fulfilled_at",
-                            "timestamptz",
-                            it -> it instanceof Confirmed confirmed ? confirmed.fulfilledAt() : null),
+                    column("fulfilled_at", "timestamptz", Order::fulfilledAt),
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
 
@@ -111,7 +108,7 @@ final class OrderRows {
                         progress,
                         CancellationReason.valueOf(row.text("reason")),
                         Outstanding.valueOf(row.text("outstanding")),
-                        row.flag("cancelled_by_staff"));
+                        row.flag("cancelled_by_staff"), row.time("fulfilled_at"));
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,

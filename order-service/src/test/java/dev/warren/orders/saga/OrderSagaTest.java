@@ -90,11 +90,22 @@ class OrderSagaTest {
         for (Order order : List.of(anOrderAwaitingCredit(), anOrderAwaitingPayment(), aConfirmedOrder())) {
             given(order).when(new CancelOrder(ORDER)).expectEvents(event);
         }
-        given(new Cancelled(aPurchase(), Fixtures.after(2), BY_CUSTOMER, Outstanding.RELEASE, true))
+        given(new Cancelled(aPurchase(), Fixtures.after(2), BY_CUSTOMER, Outstanding.RELEASE, true, null))
                 .when(new OrderInput.ResendRequest(ORDER))
                 .expectState(new Cancelled(
-                        aPurchase(), new Progress(3, START, LATER), BY_CUSTOMER, Outstanding.RELEASE, true))
+                        aPurchase(), new Progress(3, START, LATER), BY_CUSTOMER, Outstanding.RELEASE, true, null))
                 .expectEvents(event);
+    }
+
+    @Test
+    void a_returned_order_keeps_the_time_of_its_fulfilment_until_it_is_settled() {
+        given(new Order.Confirmed(aPurchase(), Fixtures.after(4), START))
+                .when(new CancelOrder(ORDER))
+                .when(new OrderInput.CreditReleased(ORDER, USER, TOTAL))
+                .when(new OrderInput.ResendRequest(ORDER))
+                .when(new OrderInput.PaymentRefunded(ORDER, USER, TOTAL))
+                .expectState(new Cancelled(
+                        aPurchase(), new Progress(7, START, LATER), BY_CUSTOMER, Outstanding.NOTHING, true, START));
     }
 
     @Test

@@ -76,7 +76,7 @@ class OrderStatesIT {
                 anOrderAwaitingPayment(),
                 aConfirmedOrder(),
                 new Order.Cancelled(
-                        aPurchase(), Fixtures.after(2), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true),
+                        aPurchase(), Fixtures.after(2), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true, START),
                 Fixtures.aRefusedOrder(),
                 Fixtures.anOrderWithoutAnAnswerAboutCredit(),
                 Fixtures.aDeclinedOrder(),

@@ -172,10 +172,12 @@ class PageIT {
         visit.act("Refund", "2,50");
         visit.sees("order-payment", "Refund of 2.50 EUR");
         visit.button("Cancel order").press("Enter");
+        assertThat(visit.dialog()).containsText("The goods have left");
         visit.press("Escape");
         assertThat(visit.page().locator(":focus")).hasText("Cancel order");
         visit.act("Cancel order");
         visit.sees("order-state", "Nothing is owed");
+        assertThat(visit.page().locator("dt")).containsText(new String[] {"Fulfilled"});
 
         visit.page().getByText("Open the trace").click();
         assertThat(visit.page().locator("h1")).hasText("Trace");
