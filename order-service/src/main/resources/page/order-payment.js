@@ -1,5 +1,6 @@
 // The card of an order's payment, with its refunds and disputes.
 import {api} from "./api.js";
+import {balance} from "./balance.js";
 import {blank, partCard} from "./cards.js";
 import {ask, field} from "./console/dialog.js";
 import {h} from "./console/dom.js";
@@ -39,6 +40,7 @@ export const paymentBadge = ({status}) => badge(...PAYMENTS[status] ?? [status])
 export const paymentCard = (payments, order, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
   if (!payment) return blank(Number(order.total.amount) === 0 ? "A free order needs no payment." : "No payment has been requested.");
   const buttons = isOperator ? actions(payment, order) : [];
+  const left = balance(payment);
   return h("ul", {id: "order-payment", class: "rows"},
     line("Payment", payment.amount, paymentBadge(payment), explanation(payment), payment.captureReference),
     payment.refunds.map(({amount, status, reference}) => {
@@ -46,6 +48,7 @@ export const paymentCard = (payments, order, {isOperator}) => partCard("Payment"
       return line("Refund", amount, badge(state, tone), text, reference);
     }),
     payment.disputes.map(dispute),
+    left.amount !== payment.amount.amount && h("li", null, h("div", null, h("strong", null, `Paid after refunds${payment.disputes.length > 0 ? " and disputes" : ""}: ${money(left)}`))),
     buttons.length > 0 && h("li", null, h("span", {class: "buttons-row"}, buttons)));
 });
 
@@ -60,10 +63,10 @@ function dispute({amount, outcome, status, until, reference}) {
   return line("Dispute", amount, badge("Open", "warn"), status?.endsWith("under_review") ? "Under review" : `Respond by ${clock(until)}`, reference);
 }
 
-function actions({id, status, amount, refunds}, order) {
+function actions({id, status, amount, refunds, disputes}, order) {
   const refund = button("Refund", () => ask({
     title: "Refund this payment?",
-    text: `The customer paid ${money(amount)}. A refund does not cancel the order.`,
+    text: `The customer paid ${money(amount)}, and ${money(balance({amount, refunds, disputes}))} is left to refund. A refund does not cancel the order.`,
     fields: field(`Amount in ${amount.currency}`, "amount", {inputmode: "decimal", required: true}),
     confirm: "Refund",
     // A second attempt without a new refund in between is the same refund.

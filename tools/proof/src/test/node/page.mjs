@@ -19,6 +19,7 @@ const { tidyUp } = await import("./page-under-test/tour-steps.js");
 const letters = await import("./page-under-test/tour-letters.js");
 const { allConsoles } = await import("./page-under-test/consoles.js");
 const { eventLog } = await import("./page-under-test/event-log.js");
+const { balance } = await import("./page-under-test/balance.js");
 const { money, parseAmount } = await import("./page-under-test/words.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
@@ -221,6 +222,19 @@ test("an amount is read as the page shows it, and an unclear one is refused", ()
   assert.deepEqual(["2,50", "1,250"].map((it) => parseAmount(it, euros).amount), ["2.50", "1250"]);
   for (const text of ["5 USD", "1.234,50", "1,23,4", "-1", "EUR"]) assert.throws(() => parseAmount(text, euros), /Write it like 5,000.00 EUR/);
   assert.throws(() => parseAmount("1,250", { amount: "2000.000", currency: "BHD" }), /not a clear amount/);
+});
+
+test("the balance of a payment counts refunds that the customer gets and disputes that are lost", () => {
+  const of = (text) => ({ amount: text.split(" ")[0], currency: text.split(" ")[1] });
+  const left = (paid, refunds, disputes = []) => money(balance({
+    amount: of(paid),
+    refunds: refunds.map(([status, amount]) => ({ status, amount: of(amount) })),
+    disputes: disputes.map(([outcome, amount]) => ({ outcome, amount: of(amount) })),
+  }));
+  const statuses = ["ASKED", "PENDING", "SUCCEEDED", "REPAID", "FAILED", "WITHDRAWN", "CANCELLED", "REPLACED"];
+  assert.equal(left("0.45 EUR", statuses.map((it) => [it, "0.10 EUR"])), "0.05 EUR");
+  assert.equal(left("3000 JPY", [["SUCCEEDED", "1 JPY"]], [["WON", "5 JPY"], [null, "7 JPY"], ["LOST", "99 JPY"]]), "2,900 JPY");
+  assert.equal(left("1.250 KWD", [["SUCCEEDED", "0.250 KWD"]], [["LOST", "4.07 USD"]]), "-0.250 KWD");
 });
 
 test("an order whose payment is reversed or unknown has a warning against fulfilling it", () => {
