@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** The words of one mail. */
 public record MailText(String subject, String plain, String html) {
 
-    private static final Set<String> KNOWN = Set.of("name", "order", "total", "payment", "reason", "items");
+    private static final Set<String> KNOWN = Set.of("name", "order", "total", "payment", "reason", "refund", "items");
 
     private static final String PLAIN_ITEM = "%s x %s: %s\n";
     private static final String HTML_ITEM =
@@ -67,6 +67,8 @@ public record MailText(String subject, String plain, String html) {
                         : "we have received your payment of " + notice.total(),
                 "reason",
                 notice.reason() == null ? "" : inWords(notice.reason(), notice.byStaff()),
+                "refund",
+                notice.reason() == null ? "" : refund(notice.reason(), notice.total().isZero()),
                 "items",
                 items(notice, PLAIN_ITEM, sku -> sku));
         var templates = TEMPLATES.get(notice.topic().kind().ordinal());
@@ -98,6 +100,19 @@ public record MailText(String subject, String plain, String html) {
                         ? "Our staff made this change. If you did not expect it, please contact us."
                         : "You asked us to cancel it.";
         };
+    }
+
+    /** The cancellation does not tell whether a payment was captured, or was refunded before. */
+    private static String refund(CancellationReason reason, boolean isFree) {
+        boolean mayBePaid =
+                switch (reason) {
+                    case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> false;
+                    // After a restore of its database, order-service can wait for the credit of a paid order.
+                    case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER -> !isFree;
+                };
+        return mayBePaid
+                ? "If you have paid for this order, we will refund any amount that you have not got back yet."
+                : "You have not been charged.";
     }
 
     private static String escape(String text) {

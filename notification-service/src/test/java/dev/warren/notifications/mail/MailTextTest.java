@@ -47,6 +47,25 @@ class MailTextTest {
         assertThat(text.subject()).doesNotContain("\n");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_cancellation_promises_only_a_refund_that_can_still_be_owed(CancellationReason reason) {
+        var text = mailAbout(new OrderEvent.OrderCancelled(ORDER, ADA, TOTAL, reason));
+        boolean mayBePaid = reason == BY_CUSTOMER || reason.name().endsWith("_TIMEOUT");
+
+        assertThat(List.of(text.plain(), text.html()))
+                .allSatisfy(it -> assertThat(it)
+                        .contains(mayBePaid ? "that you have not got back yet" : "You have not been charged")
+                        .doesNotContain(mayBePaid ? "not been charged" : "refund"));
+    }
+
+    @Test
+    void the_cancellation_of_a_free_order_promises_no_refund() {
+        var cancelled = new OrderEvent.FreeOrderCancelled(ORDER, ADA, Money.parse("EUR 0"), BY_CUSTOMER);
+
+        assertThat(mailAbout(cancelled).plain()).doesNotContain("refund");
+    }
+
     @Test
     void the_confirmation_of_a_free_order_mentions_no_payment() {
         var notice = new Notice(
