@@ -9,14 +9,22 @@ async function registry(method, path, body) {
   return body && answer.json()
 }
 
+// amqplib does not reconnect. Exit, so that the service never looks ready without consuming.
+function exit(reason) {
+  console.error(`Stopped consuming: ${reason}`)
+  process.exit(1)
+}
+const unlessCancelled = (handle) => (message) => message ? handle(message) : exit('the broker cancelled a consumer')
+
 require('amqplib').connect(BROKER_URI).then(async (broker) => {
   const channel = await broker.createChannel()
+  channel.on('close', () => exit('the channel or its connection was closed'))
   await channel.prefetch(100)
-  await channel.consume('stock.events', (event) => {
+  await channel.consume('stock.events', unlessCancelled((event) => {
     for (const { sku, quantity } of JSON.parse(event.content).items) ordered.set(sku, (ordered.get(sku) ?? 0) + quantity)
     channel.ack(event)
-  })
-  await channel.consume('stock.requests', ({ content, properties: { replyTo, correlationId } }) => {
+  }))
+  await channel.consume('stock.requests', unlessCancelled(({ content, properties: { replyTo, correlationId } }) => {
     const reply = (status, contentType, body) =>
       channel.publish('replies', replyTo, Buffer.from(JSON.stringify(body)), { correlationId, contentType, headers: { status } })
     try {
@@ -24,7 +32,7 @@ require('amqplib').connect(BROKER_URI).then(async (broker) => {
     } catch {
       reply('BAD_REQUEST', 'application/problem+json', { status: 400, code: 'BAD_REQUEST', detail: 'send {"sku": "…"}' })
     }
-  }, { noAck: true })
+  }), { noAck: true })
 
   let lease
   const renew = () => registry('PUT', '', { port, version: '1.0.0', consumes: ['order.placed.v2'], answers: ['stock.count.v1'] })

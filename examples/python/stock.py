@@ -27,9 +27,11 @@ def count(channel, method, properties, body):
 host, port = env["RABBITMQ_ADDRESSES"].split(",")[0].split(":")
 login = pika.PlainCredentials(env["RABBITMQ_USERNAME"], env["RABBITMQ_PASSWORD"])
 broker = pika.BlockingConnection(pika.ConnectionParameters(host, int(port), env["RABBITMQ_VIRTUAL_HOST"], login))
-page = HTTPServer((env["MICRONAUT_SERVER_HOST"], int(env["MICRONAUT_SERVER_PORT"])), Page)
-threading.Thread(target=page.serve_forever, daemon=True).start()
 channel = broker.channel()
 channel.basic_qos(prefetch_count=100)
 channel.basic_consume("stock.events", count)
+page = HTTPServer((env["MICRONAUT_SERVER_HOST"], int(env["MICRONAUT_SERVER_PORT"])), Page)
+threading.Thread(target=page.serve_forever, daemon=True).start()
+# pika does not reconnect. This call raises when the connection closes, which ends the process.
 channel.start_consuming()
+raise SystemExit("Stopped consuming: the broker cancelled the consumer")

@@ -3,6 +3,9 @@ package dev.warren.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.warren.local.Await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -22,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The examples that are not written in Java, started as their {@code service.yml} says. */
 @NeedsNoSystem
@@ -33,18 +35,36 @@ class OtherLanguagesIT {
     private static final byte[] TWO_OF_ONE_THING =
             "{\"items\":[{\"sku\":\"TEA\",\"quantity\":2},{\"sku\":\"CUP\",\"quantity\":1}]}".getBytes();
 
-    @Test
-    void node_counts_what_is_ordered() throws Exception {
-        counts("node", Map.of("NODE_PATH", NodePrograms.file("").toString()));
+    enum Loss {
+        CONNECTION,
+        QUEUE
     }
 
-    @Test
-    void python_counts_what_is_ordered() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void node_counts_what_is_ordered_and_exits_after_a_loss(Loss loss) throws Exception {
+        run("node", nodeLibraries(), "", loss);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void node_with_requests_counts_what_is_ordered_and_exits_after_a_loss(Loss loss) throws Exception {
+        run("node-requests", nodeLibraries(), "/ordered", loss);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void python_counts_what_is_ordered_and_exits_after_a_loss(Loss loss) throws Exception {
         Path pika = TestTool.PIKA.orLeaveOut();
-        counts("python", Map.of("PYTHONPATH", pika.resolveSibling("").toString()));
+        run("python", Map.of("PYTHONPATH", pika.resolveSibling("").toString()), "", loss);
     }
 
-    private static void counts(String example, Map<String, String> libraries) throws Exception {
+    private static Map<String, String> nodeLibraries() throws IOException {
+        return Map.of("NODE_PATH", NodePrograms.file("").toString());
+    }
+
+    /** @param counts the JSON pointer to the counts in the example's response */
+    private static void run(String example, Map<String, String> libraries, String counts, Loss loss) throws Exception {
         Path folder = Path.of("../../examples", example);
         JsonNode service = YAML.readTree(folder.resolve("service.yml").toFile());
         try (var vhost = TestBroker.freshVhost()) {
@@ -61,6 +81,9 @@ class OtherLanguagesIT {
                             "RABBITMQ_VIRTUAL_HOST", vhost.name(),
                             "RABBITMQ_USERNAME", vhost.user(),
                             "RABBITMQ_PASSWORD", vhost.password(),
+                            "BROKER_URI", vhost.amqpUri().toString(),
+                            // The example answers its own registration, so that it reaches no running system.
+                            "EDGE", "http://127.0.0.1:" + port,
                             "MICRONAUT_SERVER_HOST", "127.0.0.1",
                             "MICRONAUT_SERVER_PORT", Integer.toString(port)));
             Process running = program.start();
@@ -69,11 +92,29 @@ class OtherLanguagesIT {
                 await().atMost(Duration.ofSeconds(60))
                         .failFast(example + " has ended", () -> !running.isAlive())
                         .ignoreExceptionsInstanceOf(IOException.class)
-                        .untilAsserted(() ->
-                                assertThat(edge.get("/").expect(200).toString()).isEqualTo("{\"TEA\":2,\"CUP\":1}"));
+                        .untilAsserted(() -> assertThat(edge.get("/").expect(200).at(counts).toString())
+                                .isEqualTo("{\"TEA\":2,\"CUP\":1}"));
+
+                cause(loss, vhost, service, running);
+
+                assertThat(running.onExit()).succeedsWithin(Await.LIMIT);
+                assertThat(running.exitValue()).isEqualTo(1);
             } finally {
                 running.destroyForcibly().waitFor();
             }
+        }
+    }
+
+    private static void cause(Loss loss, TestVhost vhost, JsonNode service, Process running) {
+        switch (loss) {
+            // The management API lists a connection only after a delay.
+            case CONNECTION ->
+                await().until(() -> {
+                    vhost.admin().closeConnections(vhost.name());
+                    return !running.isAlive();
+                });
+            case QUEUE ->
+                vhost.admin().delete("queues/%s/%s.events".formatted(vhost.name(), service.path("name").asText()));
         }
     }
 
@@ -84,6 +125,7 @@ class OtherLanguagesIT {
                 var channel = connection.createChannel()) {
             String queue = service.path("name").asText() + ".events";
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+            channel.queueDeclare(service.path("name").asText() + ".requests", true, false, false, Map.of());
             channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, TWO_OF_ONE_THING);
         }
     }
