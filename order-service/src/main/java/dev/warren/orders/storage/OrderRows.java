@@ -56,10 +56,7 @@ final class OrderRows {
                             it -> it.total().getCurrencyUnit().getCode()),
                     ofPurchase("payment_method", "text", Purchase::paymentMethod),
                     ofPurchase("delivery_country", "text", it -> it.placed().deliveryCountry()),
-                    ofPurchase(
-                            "placed",
-                            "text",
-                            it -> it.placed() instanceof OrderPlaced placed ? Whole.write(placed) : null),
+                    ofPurchase("placed", "text", OrderRows::placedEvent),
                     ofPurchase("idempotency_key", "text", Purchase::idempotencyKey),
                     fixed("placed_at", "timestamptz", it -> it.progress().placedAt()),
                     column("status", "text", it -> it.status().name()),
@@ -122,42 +119,45 @@ final class OrderRows {
     }
 
     private static Placement placement(Row row) throws SQLException {
-        String whole = row.text("placed");
-        if (whole != null) {
-            return Whole.read(whole);
-        }
-        var id = new OrderId(row.id("id"));
-        var user = new UserId(row.id("user_id"));
-        List<OrderItem> items = Items.read(row.text("items"));
         Money total = Money.ofMinor(CurrencyUnit.of(row.text("currency")), row.number("total_minor"));
-        String country = row.text("delivery_country");
-        return total.isZero()
-                ? new FreeOrderConfirmed(id, user, items, total, country)
-                : new OrderPlaced(id, user, items, total, PaymentMethod.card(row.text("payment_method")), country);
+        String event = row.text("placed");
+        if (event != null) {
+            return (Placement) Catalogue.read(typeOf(total), event.getBytes(UTF_8));
+        }
+        return fromColumns(
+                new OrderId(row.id("id")),
+                new UserId(row.id("user_id")),
+                row.text("items"),
+                total,
+                row.text("payment_method"),
+                row.text("delivery_country"));
     }
 
-    /** An order that says more than the columns hold, as the event says it: an optional field needs no column. */
-    private static final class Whole {
+    /**
+     * Returns the order's first event as JSON, so that an optional field needs no column. Returns null if the other
+     * columns give the same order, because released versions cannot read the event of a free order here.
+     */
+    private static @Nullable String placedEvent(Purchase order) {
+        Placement placed = order.placed();
+        Placement loaded = fromColumns(
+                order.id(),
+                order.userId(),
+                Items.write(placed.items()),
+                order.total(),
+                order.paymentMethod(),
+                placed.deliveryCountry());
+        return loaded.equals(placed) ? null : new String(Catalogue.write(typeOf(order.total()), placed), UTF_8);
+    }
 
-        private static final String TYPE = "order.placed.v2";
+    private static String typeOf(Money total) {
+        return total.isZero() ? "order.free-confirmed.v1" : "order.placed.v2";
+    }
 
-        private Whole() {}
-
-        /** Null if the columns hold it all. */
-        static @Nullable String write(OrderPlaced it) {
-            var held = new OrderPlaced(
-                    it.orderId(),
-                    it.userId(),
-                    it.items(),
-                    it.total(),
-                    PaymentMethod.card(it.paymentMethod().token()),
-                    it.deliveryCountry());
-            return held.equals(it) ? null : new String(Catalogue.write(TYPE, it), UTF_8);
-        }
-
-        static OrderPlaced read(String whole) {
-            return (OrderPlaced) Catalogue.read(TYPE, whole.getBytes(UTF_8));
-        }
+    private static Placement fromColumns(
+            OrderId id, UserId user, String items, Money total, String paymentMethod, String country) {
+        return total.isZero()
+                ? new FreeOrderConfirmed(id, user, Items.read(items), total, country)
+                : new OrderPlaced(id, user, Items.read(items), total, PaymentMethod.card(paymentMethod), country);
     }
 
     /** The items of an order as one JSON text, in the form that events have: of the newest version, and of older ones as it was stored then. */

@@ -12,6 +12,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.orders.saga.Purchase;
+import dev.warren.events.TaxRate;
+import dev.warren.events.PaymentMethod;
+import dev.warren.events.OrderEvent.OrderPlaced;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.OrderEvent.Placement;
@@ -113,6 +118,42 @@ class OrderStatesIT {
         Sql.update(connection, "update orders set placed = ?", new String(Catalogue.write(said), UTF_8));
 
         assertThat(load(ORDER).get(ORDER).purchase().placed()).isEqualTo(said);
+    }
+
+    @Test
+    void a_free_order_with_a_stored_event_is_loaded_from_that_event() throws SQLException {
+        var sample = List.of(new OrderItem("SAMPLE", 1, Money.parse("EUR 0")));
+        var inColumns = new FreeOrderConfirmed(ORDER, USER, sample, Money.parse("EUR 0"), "DE");
+        var inEvent = new FreeOrderConfirmed(ORDER, USER, sample, Money.parse("EUR 0"), "FR");
+        insert(new Confirmed(new Purchase(inColumns, null), Fixtures.after(1)));
+        Sql.update(connection, "update orders set placed = ?", new String(Catalogue.write(inEvent), UTF_8));
+
+        assertThat(load(ORDER).get(ORDER).purchase().placed()).isEqualTo(inEvent);
+    }
+
+    static Stream<Placement> placementsWithEveryField() {
+        var method = PaymentMethod.spelled("pm_Card").returningTo("https://shop.example/paid");
+        var tax = TaxRate.parse("0.07");
+        var tea = List.of(new OrderItem("TEA", 1, Fixtures.TOTAL, tax));
+        var sample = List.of(new OrderItem("SAMPLE", 1, Money.parse("EUR 0"), tax));
+        return Stream.of(
+                new OrderPlaced(ORDER, USER, tea, Fixtures.TOTAL, method, "DE"),
+                new FreeOrderConfirmed(ORDER, USER, sample, Money.parse("EUR 0"), "DE"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("placementsWithEveryField")
+    void every_field_of_an_order_survives_loading(Placement placed) throws SQLException {
+        assertThat(placed)
+                .as("Give a new field a value in placementsWithEveryField")
+                .usingRecursiveAssertion()
+                .ignoringFieldsOfTypes(Money.class, UUID.class, TaxRate.class)
+                .hasNoNullFields();
+        var order = new Confirmed(new Purchase(placed, null), Fixtures.after(3));
+
+        insert(order);
+
+        assertThat(load(ORDER)).isEqualTo(Map.of(ORDER, order));
     }
 
     static Stream<Order> everyFurtherState() {

@@ -171,9 +171,9 @@ class PageIT {
         visit.sees("order-state", "Fulfilled");
         visit.act("Refund", "2,50");
         visit.sees("order-payment", "Refund of 2.50 EUR");
-        visit.sees("order-payment", "Paid after refunds: LEFT EUR");
+        visit.sees("order-payment", "Paid after refunds: 10.00 EUR");
         visit.button("Refund").click();
-        assertThat(visit.dialog()).containsText("LEFT EUR is left to refund");
+        assertThat(visit.dialog()).containsText("10.00 EUR is left to refund");
         visit.press("Escape");
         visit.button("Cancel order").press("Enter");
         assertThat(visit.dialog()).containsText("The goods have left");
