@@ -1,10 +1,30 @@
 package dev.warren.notifications;
 
+import jakarta.inject.Singleton;
+import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Context;
+import dev.warren.notifications.storage.RecipientStates;
+import dev.warren.notifications.domain.Recipient;
+import dev.warren.notifications.domain.NotificationSettings;
+import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.NotificationDecider;
+import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.Commands;
+import dev.warren.events.EventContract;
+import dev.warren.events.ContractModule;
+import dev.warren.Warren;
+import com.fasterxml.jackson.databind.Module;
+import dev.warren.events.NotificationEvent;
 import dev.warren.messaging.Participant;
 import io.micronaut.runtime.Micronaut;
 import java.util.Set;
 
-/** Tells people by email how their orders ended. */
+/**
+ * Emails customers about their orders. {@link NotificationDecider} decides on the consumed events that are listed
+ * below, and publishes the events of {@link NotificationEvent}.
+ */
+@Factory
 public final class NotificationService {
 
     public static final Participant PARTICIPANT = new Participant(
@@ -22,9 +42,21 @@ public final class NotificationService {
                     "payment.refund-succeeded.v1",
                     "payment.refund-failed.v1"));
 
-    private NotificationService() {}
-
     public static void main(String[] arguments) {
         Micronaut.run(NotificationService.class, arguments);
+    }
+
+    @Context
+    Commands<NotificationInput, Recipient> commands(
+            Messaging messaging, RecipientStates states, NotificationChannel channel, NotificationSettings settings) {
+        return Warren.service(PARTICIPANT, EventContract.PERSONAL, messaging)
+                .start(new NotificationDecider(settings.channel(), settings.addressDeadline()), states, channel)
+                .commands();
+    }
+
+    /** Serializes money in HTTP bodies in the same format as in events. */
+    @Singleton
+    Module contractModule() {
+        return ContractModule.forHttp();
     }
 }

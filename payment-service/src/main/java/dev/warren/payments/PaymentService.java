@@ -1,10 +1,42 @@
 package dev.warren.payments;
 
+import java.util.UUID;
+import java.util.Optional;
+import java.util.List;
+import java.time.Clock;
+import java.sql.SQLException;
+import jakarta.inject.Singleton;
+import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Context;
+import dev.warren.payments.storage.Payments;
+import dev.warren.payments.storage.PaymentSummary;
+import dev.warren.payments.storage.PaymentStates;
+import dev.warren.payments.provider.ProviderTerms;
+import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.PaymentDecider;
+import dev.warren.payments.domain.Payment;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.Commands;
+import dev.warren.events.Search;
+import dev.warren.events.EventContract;
+import dev.warren.events.ContractModule;
+import dev.warren.events.Catalogue;
+import dev.warren.edge.problem.Ids;
+import dev.warren.Warren;
+import com.fasterxml.jackson.databind.Module;
+import dev.warren.events.PaymentEvent;
 import dev.warren.messaging.Participant;
 import io.micronaut.runtime.Micronaut;
 import java.util.Set;
 
-/** Captures and refunds money through a payment provider. */
+/**
+ * Captures and refunds money through a payment provider. {@link PaymentDecider} decides on the consumed events that
+ * are listed below, and publishes the events of {@link PaymentEvent}.
+ */
+@Factory
 public final class PaymentService {
 
     public static final Participant PARTICIPANT = new Participant(
@@ -13,9 +45,35 @@ public final class PaymentService {
             Set.of("order.payment-requested.v1", "order.cancelled.v1"),
             Set.of("payment.search.v1"));
 
-    private PaymentService() {}
-
     public static void main(String[] arguments) {
         Micronaut.run(PaymentService.class, arguments);
+    }
+
+    @Context
+    Commands<PaymentInput, Payment> commands(
+            Messaging messaging,
+            PaymentStates states,
+            PaymentProvider provider,
+            ProviderTerms terms,
+            Payments payments,
+            Clock clock) {
+        return Warren.service(PARTICIPANT, EventContract.IMPERSONAL, messaging)
+                .requestFormats(new Formats(ContractModule.forEvents()))
+                .answers(List.of(new Answer<>(
+                        EventContract.request(Catalogue.PAYMENT_SEARCH), search -> orders(payments, search.text()))))
+                .start(new PaymentDecider(terms), states, new ProviderCalls(provider, clock))
+                .commands();
+    }
+
+    private static Search.Hits orders(Payments payments, String text) throws SQLException {
+        var found =
+                Ids.isId(text) ? payments.find(UUID.fromString(text), Optional.empty()) : payments.withReference(text);
+        return new Search.Hits(found.map(PaymentSummary::orderId).stream().toList());
+    }
+
+    /** Serializes money in HTTP bodies in the same format as in events. */
+    @Singleton
+    Module contractModule() {
+        return ContractModule.forHttp();
     }
 }

@@ -15,22 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Everything that can happen to an order. */
 public sealed interface OrderInput {
 
-    /** The types of the events that {@link #of} knows. */
-    Set<String> HEARD = Set.of(
-            "user.credit-reserved.v1",
-            "user.credit-refused.v1",
-            "user.credit-released.v1",
-            "payment.captured.v1",
-            "payment.declined.v1",
-            "payment.refunded.v1",
-            "payment.action-required.v1",
-            "payment.settling.v1",
-            "payment.refund-succeeded.v1",
-            "payment.refund-failed.v1",
-            "payment.refund-cancelled.v1",
-            "payment.disputed.v1",
-            "payment.dispute-closed.v1");
-
     OrderId orderId();
 
     record PlaceOrder(Purchase purchase) implements OrderInput {
