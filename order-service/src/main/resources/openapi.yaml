@@ -3965,7 +3965,7 @@ components:
           type:
             - string
             - "null"
-          description: when the shop marked the confirmed order as fulfilled; otherwise null
+          description: "when the shop marked the order as fulfilled, also if it was cancelled later; otherwise null"
           format: date-time
       description: An order.
       examples:

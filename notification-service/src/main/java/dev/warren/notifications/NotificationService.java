@@ -1,23 +1,23 @@
 package dev.warren.notifications;
 
-import jakarta.inject.Singleton;
-import io.micronaut.context.annotation.Factory;
-import io.micronaut.context.annotation.Context;
-import dev.warren.notifications.storage.RecipientStates;
-import dev.warren.notifications.domain.Recipient;
-import dev.warren.notifications.domain.NotificationSettings;
-import dev.warren.notifications.domain.NotificationInput;
-import dev.warren.notifications.domain.NotificationDecider;
-import dev.warren.notifications.domain.NotificationChannel;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Commands;
-import dev.warren.events.EventContract;
-import dev.warren.events.ContractModule;
-import dev.warren.Warren;
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Warren;
+import dev.warren.events.ContractModule;
+import dev.warren.events.EventContract;
 import dev.warren.events.NotificationEvent;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
+import dev.warren.notifications.domain.NotificationChannel;
+import dev.warren.notifications.domain.NotificationDecider;
+import dev.warren.notifications.domain.NotificationInput;
+import dev.warren.notifications.domain.NotificationSettings;
+import dev.warren.notifications.domain.Recipient;
+import dev.warren.notifications.storage.RecipientStates;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
+import jakarta.inject.Singleton;
 import java.util.Set;
 
 /**

@@ -1,23 +1,23 @@
 package dev.warren.users;
 
-import jakarta.inject.Singleton;
-import io.micronaut.context.annotation.Factory;
-import io.micronaut.context.annotation.Context;
-import dev.warren.users.storage.AccountStates;
-import dev.warren.users.domain.UserInput;
-import dev.warren.users.domain.CreditSettings;
-import dev.warren.users.domain.CreditDecider;
-import dev.warren.users.domain.Account;
-import dev.warren.messaging.requests.Formats;
-import dev.warren.messaging.Messaging;
-import dev.warren.messaging.Commands;
-import dev.warren.events.EventContract;
-import dev.warren.events.ContractModule;
-import dev.warren.Warren;
 import com.fasterxml.jackson.databind.Module;
+import dev.warren.Warren;
+import dev.warren.events.ContractModule;
+import dev.warren.events.EventContract;
 import dev.warren.events.UserEvent;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Participant;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.users.domain.Account;
+import dev.warren.users.domain.CreditDecider;
+import dev.warren.users.domain.CreditSettings;
+import dev.warren.users.domain.UserInput;
+import dev.warren.users.storage.AccountStates;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Factory;
 import io.micronaut.runtime.Micronaut;
+import jakarta.inject.Singleton;
 import java.util.Set;
 
 // manual:begin

@@ -68,7 +68,9 @@ public record MailText(String subject, String plain, String html) {
                 "reason",
                 notice.reason() == null ? "" : inWords(notice.reason(), notice.byStaff()),
                 "refund",
-                notice.reason() == null ? "" : refund(notice.reason(), notice.total().isZero()),
+                notice.reason() == null
+                        ? ""
+                        : refund(notice.reason(), notice.total().isZero()),
                 "items",
                 items(notice, PLAIN_ITEM, sku -> sku));
         var templates = TEMPLATES.get(notice.topic().kind().ordinal());
@@ -104,12 +106,11 @@ public record MailText(String subject, String plain, String html) {
 
     /** The cancellation does not tell whether a payment was captured, or was refunded before. */
     private static String refund(CancellationReason reason, boolean isFree) {
-        boolean mayBePaid =
-                switch (reason) {
-                    case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> false;
-                    // After a restore of its database, order-service can wait for the credit of a paid order.
-                    case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER -> !isFree;
-                };
+        boolean mayBePaid = switch (reason) {
+            case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> false;
+            // After a restore of its database, order-service can wait for the credit of a paid order.
+            case CREDIT_TIMEOUT, PAYMENT_TIMEOUT, BY_CUSTOMER -> !isFree;
+        };
         return mayBePaid
                 ? "If you have paid for this order, we will refund any amount that you have not got back yet."
                 : "You have not been charged.";

@@ -83,7 +83,12 @@ public sealed interface Order {
 
     /** @param byStaff whether support or an operator made the request that {@code BY_CUSTOMER} stands for */
     record Cancelled(
-            Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding, boolean byStaff, @Nullable Instant fulfilledAt)
+            Purchase purchase,
+            Progress progress,
+            CancellationReason reason,
+            Outstanding outstanding,
+            boolean byStaff,
+            @Nullable Instant fulfilledAt)
             implements Order {
 
         public Cancelled(Purchase purchase, Progress progress, CancellationReason reason, Outstanding outstanding) {

@@ -8,7 +8,6 @@ import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 

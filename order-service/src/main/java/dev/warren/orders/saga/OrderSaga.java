@@ -238,7 +238,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
     }
 
     private static Decision<Order, Void> cancelByStaff(Order it, Outstanding left, Instant now) {
-        var cancelled = new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true, it.fulfilledAt());
+        var cancelled =
+                new Cancelled(it.purchase(), it.progress().next(now), BY_CUSTOMER, left, true, it.fulfilledAt());
         return say(cancelled, cancellation(cancelled));
     }
 

@@ -105,7 +105,8 @@ final class OrderRows {
                         progress,
                         CancellationReason.valueOf(row.text("reason")),
                         Outstanding.valueOf(row.text("outstanding")),
-                        row.flag("cancelled_by_staff"), row.time("fulfilled_at"));
+                        row.flag("cancelled_by_staff"),
+                        row.time("fulfilled_at"));
             case CREDIT_RESERVED ->
                 new Order.AwaitingPayment(
                         purchase,

@@ -12,16 +12,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.orders.saga.Purchase;
-import dev.warren.events.TaxRate;
-import dev.warren.events.PaymentMethod;
-import dev.warren.events.OrderEvent.OrderPlaced;
-import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
+import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.Placement;
 import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
+import dev.warren.events.PaymentMethod;
+import dev.warren.events.TaxRate;
 import dev.warren.events.UserId;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
@@ -36,6 +35,7 @@ import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.Outstanding;
+import dev.warren.orders.saga.Purchase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -81,7 +81,12 @@ class OrderStatesIT {
                 anOrderAwaitingPayment(),
                 aConfirmedOrder(),
                 new Order.Cancelled(
-                        aPurchase(), Fixtures.after(2), CancellationReason.BY_CUSTOMER, Outstanding.RELEASE, true, START),
+                        aPurchase(),
+                        Fixtures.after(2),
+                        CancellationReason.BY_CUSTOMER,
+                        Outstanding.RELEASE,
+                        true,
+                        START),
                 Fixtures.aRefusedOrder(),
                 Fixtures.anOrderWithoutAnAnswerAboutCredit(),
                 Fixtures.aDeclinedOrder(),

@@ -3,14 +3,12 @@ package dev.warren.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.warren.local.Await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import dev.warren.local.Await;
 import dev.warren.local.Ports;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestTool;
@@ -25,6 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The examples that are not written in Java, started as their {@code service.yml} says. */
 @NeedsNoSystem
@@ -92,7 +92,8 @@ class OtherLanguagesIT {
                 await().atMost(Duration.ofSeconds(60))
                         .failFast(example + " has ended", () -> !running.isAlive())
                         .ignoreExceptionsInstanceOf(IOException.class)
-                        .untilAsserted(() -> assertThat(edge.get("/").expect(200).at(counts).toString())
+                        .untilAsserted(() -> assertThat(
+                                        edge.get("/").expect(200).at(counts).toString())
                                 .isEqualTo("{\"TEA\":2,\"CUP\":1}"));
 
                 cause(loss, vhost, service, running);
@@ -114,7 +115,9 @@ class OtherLanguagesIT {
                     return !running.isAlive();
                 });
             case QUEUE ->
-                vhost.admin().delete("queues/%s/%s.events".formatted(vhost.name(), service.path("name").asText()));
+                vhost.admin()
+                        .delete("queues/%s/%s.events"
+                                .formatted(vhost.name(), service.path("name").asText()));
         }
     }
 

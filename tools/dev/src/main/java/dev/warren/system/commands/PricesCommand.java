@@ -3,7 +3,6 @@ package dev.warren.system.commands;
 import static dev.warren.system.launcher.Asking.done;
 import static dev.warren.system.launcher.Asking.parameter;
 
-import dev.warren.system.prices.NamedColumns;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.ContractModule;
 import dev.warren.orders.prices.Price;
 import dev.warren.system.load.Edge;
+import dev.warren.system.prices.NamedColumns;
 import dev.warren.system.prices.PriceFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -100,7 +100,8 @@ public final class PricesCommand extends WritingCommand {
                     String currency)
             throws IOException {
         var named = new NamedColumns(skuColumn, amountColumn);
-        var contents = new PriceFile(zone, ignored == null ? List.of() : ignored, named, sheet, currency, err()::println)
+        var contents = new PriceFile(
+                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, err()::println)
                 .contents(file);
         List<Price> prices = contents.prices();
         if (dry) {

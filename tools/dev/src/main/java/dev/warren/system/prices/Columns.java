@@ -47,7 +47,8 @@ final class Columns {
         }
         String amounts = name(require(Field.AMOUNT));
         if (require(Field.SKU) == require(Field.AMOUNT)) {
-            throw new IOException("--sku-column and --amount-column are both \"%s\". Name two different columns.".formatted(amounts));
+            throw new IOException(
+                    "--sku-column and --amount-column are both \"%s\". Name two different columns.".formatted(amounts));
         }
         Heading heading = Heading.of(amounts);
         currencyOfHeading = heading.names(Field.AMOUNT) ? heading.currency() : Heading.currencyInBrackets(amounts);

@@ -1,7 +1,5 @@
 package dev.warren.system.prices;
 
-import java.util.StringJoiner;
-import java.util.Map;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.text.TextFile;
@@ -13,9 +11,8 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.StringJoiner;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -32,7 +29,8 @@ final class CsvFile {
             String line = lines.get(above);
             for (String separator : List.of(",", ";", "\t", "|")) {
                 Row row = freeText(above + 1L, line, separator);
-                if (named.isHeader(row.cells().values().stream().map(Cell::plain).toList())) {
+                if (named.isHeader(
+                        row.cells().values().stream().map(Cell::plain).toList())) {
                     return parse(lines, above, separator, named);
                 }
             }
@@ -93,7 +91,8 @@ final class CsvFile {
 
     /** Reads a line that may be a title, so its quotes need not match. */
     private static Row freeText(long number, String line, String separator) throws IOException {
-        var lenient = format(separator).setLenientEof(true).setTrailingData(true).get();
+        var lenient =
+                format(separator).setLenientEof(true).setTrailingData(true).get();
         try (var records = CSVParser.parse(line, lenient)) {
             return records.stream().findFirst().map(it -> row(number, it)).orElse(new Row(number, Map.of()));
         }
@@ -111,7 +110,8 @@ final class CsvFile {
     }
 
     /** Surplus cells are harmless if they are empty, unless the comma in an amount has moved them there. */
-    private static void requireAligned(Row row, List<String> headings, String separator, NamedColumns named) throws IOException {
+    private static void requireAligned(Row row, List<String> headings, String separator, NamedColumns named)
+            throws IOException {
         for (int column : row.cells().keySet()) {
             if (column >= headings.size()
                     || (separator.equals(",")

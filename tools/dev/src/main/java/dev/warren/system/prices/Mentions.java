@@ -1,12 +1,12 @@
 package dev.warren.system.prices;
 
-import java.util.Locale;
 import dev.warren.system.prices.Heading.Field;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package dev.warren.system.prices;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The table in a CSV file or a worksheet.

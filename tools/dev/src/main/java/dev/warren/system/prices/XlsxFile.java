@@ -1,12 +1,12 @@
 package dev.warren.system.prices;
 
-import java.util.ArrayList;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import dev.warren.system.prices.Table.Type;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +37,8 @@ final class XlsxFile {
     private XlsxFile() {}
 
     /** @param chosen the name of a sheet, or null for the only visible one with prices */
-    static Table read(Path file, @Nullable String chosen, NamedColumns named, Consumer<String> notes) throws IOException {
+    static Table read(Path file, @Nullable String chosen, NamedColumns named, Consumer<String> notes)
+            throws IOException {
         var tables = new LinkedHashMap<String, Table>();
         var otherSheets = new HashSet<String>();
         var seen = new ArrayList<String>();
@@ -81,7 +82,8 @@ final class XlsxFile {
         }
         var only = tables.entrySet().stream().findFirst().orElseThrow(() -> named.headerNotFound(seen));
         Table table = only.getValue();
-        return new Table(table.headings(), table.rows(), table.title(), table.above(), true, only.getKey(), otherSheets);
+        return new Table(
+                table.headings(), table.rows(), table.title(), table.above(), true, only.getKey(), otherSheets);
     }
 
     private static ReadableWorkbook open(Path file, XlsxParts parts) throws IOException {
@@ -153,7 +155,8 @@ final class XlsxFile {
         return rows;
     }
 
-    private static Optional<Table> table(NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named) {
+    private static Optional<Table> table(
+            NavigableMap<Integer, Row> rows, List<CellRangeAddress> merges, NamedColumns named) {
         for (var candidate : rows.headMap(Table.HEADER_LINES, true).entrySet()) {
             Row header = candidate.getValue();
             List<String> headings = IntStream.rangeClosed(

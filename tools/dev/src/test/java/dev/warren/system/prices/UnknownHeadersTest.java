@@ -56,7 +56,9 @@ class UnknownHeadersTest extends PriceFileFixture {
         List<String> expected = read("sku;currency;amount;until\nJAM;EUR;5;2033-05-01");
         named = new NamedColumns(null, "Shelf");
 
-        assertThat(read("SKU;Price;Shelf;Checked;Market;Currency;Valid through\nJAM;3 €;5;2031-01-01;CAD;EUR;2033-05-01"))
+        assertThat(
+                        read(
+                                "SKU;Price;Shelf;Checked;Market;Currency;Valid through\nJAM;3 €;5;2031-01-01;CAD;EUR;2033-05-01"))
                 .isEqualTo(expected);
         assertThat(notes).contains("Ignored columns: \"Price\", \"Checked\", \"Market\".");
     }
@@ -75,14 +77,16 @@ class UnknownHeadersTest extends PriceFileFixture {
         named = new NamedColumns("Tuote", "Hinta");
         currencyOption = "EUR";
 
-        assertThatThrownBy(() -> read("Tuote;Hinta;Valuutta\nJAM;49;SEK")).hasMessageContaining("\"Valuutta\" would be");
+        assertThatThrownBy(() -> read("Tuote;Hinta;Valuutta\nJAM;49;SEK"))
+                .hasMessageContaining("\"Valuutta\" would be");
     }
 
     @Test
     void naming_only_the_skus_keeps_the_checks_of_other_columns() {
         named = new NamedColumns("Item", null);
 
-        assertThatThrownBy(() -> read("Item;Price (EUR);Offer\nJAM;4;2033-05-01")).hasMessageContaining("looks like dates");
+        assertThatThrownBy(() -> read("Item;Price (EUR);Offer\nJAM;4;2033-05-01"))
+                .hasMessageContaining("looks like dates");
     }
 
     @Test
