@@ -113,6 +113,10 @@ public final class ServiceProcess implements AutoCloseable {
         flags.add("-Xlog:cds+dynamic=info:file=\"%s\"::filecount=0".formatted(cdsLog()));
         flags.addAll(Jvm.place());
         flags.addAll(extras.jvmFlags());
+        if (flags.stream().anyMatch(it -> it.startsWith("-Dwarren.fail-point="))) {
+            // Runtime.halt would first write the CDS archive, while the other threads keep handling messages.
+            flags.add("-XX:-AutoCreateSharedArchive");
+        }
         var builder = program.with()
                 .apply(flags)
                 .redirectErrorStream(true)
