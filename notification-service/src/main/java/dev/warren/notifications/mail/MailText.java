@@ -104,7 +104,7 @@ public record MailText(String subject, String plain, String html) {
         };
     }
 
-    /** The cancellation does not tell whether a payment was captured, or was refunded before. */
+    /** The cancellation event does not state whether a payment was captured, or was refunded before. */
     private static String refund(CancellationReason reason, boolean isFree) {
         boolean mayBePaid = switch (reason) {
             case UNKNOWN_USER, INSUFFICIENT_CREDIT, CURRENCY_MISMATCH, PAYMENT_DECLINED -> false;
