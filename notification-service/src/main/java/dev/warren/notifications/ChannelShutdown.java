@@ -1,21 +1,23 @@
 package dev.warren.notifications;
 
-import dev.warren.messaging.Messaging;
 import dev.warren.notifications.domain.NotificationChannel;
-import io.micronaut.context.annotation.Context;
-import jakarta.annotation.PreDestroy;
+import io.micronaut.context.event.ApplicationEventListener;
+import io.micronaut.context.event.ShutdownEvent;
+import jakarta.inject.Singleton;
 
 /**
  * Stops the channel's queue before the runtime stops. The runtime waits only briefly for results, and a notification whose
- * result it misses is sent again.
- *
- * @param messaging unused, but this dependency makes Micronaut destroy this bean first
+ * result it misses is sent again. A {@code @PreDestroy} method could run too late, because Micronaut destroys beans in an
+ * arbitrary order once their types form a cycle.
  */
-@Context
-record ChannelShutdown(NotificationChannel channel, Messaging messaging) {
+@Singleton
+final class ChannelShutdown implements ApplicationEventListener<ShutdownEvent> {
 
-    @PreDestroy
-    void begin() {
-        channel.stopQueue();
+    @Override
+    public void onApplicationEvent(ShutdownEvent event) {
+        // After a failed startup there may be no channel, and none must be created.
+        for (var channel : event.getSource().getActiveBeanRegistrations(NotificationChannel.class)) {
+            channel.getBean().stopQueue();
+        }
     }
 }
