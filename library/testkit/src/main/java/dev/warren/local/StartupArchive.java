@@ -2,6 +2,7 @@ package dev.warren.local;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,15 +65,21 @@ public final class StartupArchive {
 
     /** The JVM would not use what is older than a jar, and not replace it either. */
     private static void deleteIfOlder(Path archive, Path target) {
-        try (Stream<Path> built =
-                Files.find(target, 2, (file, it) -> file.toString().endsWith(".jar"))) {
-            long made = archive.toFile().lastModified();
-            if (built.anyMatch(jar -> jar.toFile().lastModified() > made)) {
-                // Another start may have found it out at the same time.
+        long made = archive.toFile().lastModified();
+        // Files.find would fail if another start deleted a file meanwhile.
+        boolean isOlder = children(target.toFile())
+                .flatMap(file -> Stream.concat(Stream.of(file), children(file)))
+                .anyMatch(file -> file.getName().endsWith(".jar") && file.lastModified() > made);
+        try {
+            if (isOlder) {
                 Files.deleteIfExists(archive);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(archive + " could not be compared with the current build", e);
+            throw new UncheckedIOException(archive + " is older than the current build and could not be deleted", e);
         }
+    }
+
+    private static Stream<File> children(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
     }
 }
