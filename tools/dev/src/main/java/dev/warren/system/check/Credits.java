@@ -69,15 +69,15 @@ final class Credits {
     static void granted(Facts facts, Findings found) {
         Map<UUID, List<Event>> byUser = new HashMap<>();
         for (Event event : facts.events) {
-            switch (event.type()) {
-                case "user.credit-reserved.v1", "user.credit-released.v1" -> {
+            switch (event.kind()) {
+                case "user.credit-reserved", "user.credit-released" -> {
                     Order order = facts.orders.get(event.subject());
                     if (order != null) {
                         byUser.computeIfAbsent(order.userId(), user -> new ArrayList<>())
                                 .add(event);
                     }
                 }
-                case "user.credit-limit-changed.v1" ->
+                case "user.credit-limit-changed" ->
                     byUser.computeIfAbsent(event.subject(), user -> new ArrayList<>())
                             .add(event);
                 default -> {}
@@ -137,15 +137,15 @@ final class Credits {
         }
 
         private void read(Event event) {
-            switch (event.type()) {
-                case "user.credit-reserved.v1" -> {
+            switch (event.kind()) {
+                case "user.credit-reserved" -> {
                     // A waived reservation has no amount.
                     if (event.amount() != null) {
                         grants.add(event);
                         recent.add(event);
                     }
                 }
-                case "user.credit-released.v1" -> held -= Amount.orZero(event.amount());
+                case "user.credit-released" -> held -= Amount.orZero(event.amount());
                 default -> limits.add(event);
             }
         }

@@ -23,8 +23,8 @@ final class Deadlines {
     static void kept(Facts facts, Findings found) {
         // How long customer and bank may take is the payment's to say.
         var delayed = facts.events.stream()
-                .filter(it -> it.type().equals("payment.action-required.v1")
-                        || it.type().equals("payment.settling.v1"))
+                .filter(it ->
+                        it.kind().equals("payment.action-required") || it.kind().equals("payment.settling"))
                 .map(Event::order)
                 .collect(Collectors.toSet());
         for (Order order : facts.evidence.books().orders()) {
@@ -41,7 +41,7 @@ final class Deadlines {
     private static void kept(
             UUID order, Event waiting, Optional<Event> next, Instant takenAt, Limits limits, Findings found) {
         var patience =
-                SagaTable.after(waiting.type()).map(SagaTable.Stage::patience).orElse(null);
+                SagaTable.after(waiting.kind()).map(SagaTable.Stage::patience).orElse(null);
         if (patience == null) {
             return;
         }
@@ -53,9 +53,10 @@ final class Deadlines {
             found.add(timeout + " of order", order, "not before " + due, ended);
         }
         if (ended.isAfter(due.plus(limits.slack()))) {
-            found.add(
+            // An order that is still open violates I3 as well.
+            found.addDelay(
                     "deadline of order " + order + " after",
-                    waiting.type(),
+                    waiting.kind(),
                     "no later than " + due.plus(limits.slack()),
                     ended);
         }

@@ -91,7 +91,7 @@ final class Facts {
 
     /** When, or whether, the order said so. */
     Optional<Event> said(UUID order, String type) {
-        return lifeOf(order).stream().filter(event -> event.type().equals(type)).findFirst();
+        return lifeOf(order).stream().filter(event -> event.kind().equals(type)).findFirst();
     }
 
     /** Everything that was said about the credit of an order. */

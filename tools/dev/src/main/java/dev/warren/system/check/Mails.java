@@ -132,11 +132,11 @@ final class Mails {
     }
 
     private static String template(Event event) {
-        return switch (event.type()) {
-            case "order.confirmed.v1", "order.free-confirmed.v1" -> "ORDER_CONFIRMED";
-            case "order.cancelled.v1", "order.free-cancelled.v1" -> "ORDER_CANCELLED";
-            case "payment.refund-succeeded.v1" -> "REFUND_SUCCEEDED#" + event.sequence() * SERIALS_OF_A_STEP;
-            case "payment.refund-failed.v1" -> "REFUND_FAILED#" + event.sequence() * SERIALS_OF_A_STEP;
+        return switch (event.kind()) {
+            case "order.confirmed", "order.free-confirmed" -> "ORDER_CONFIRMED";
+            case "order.cancelled", "order.free-cancelled" -> "ORDER_CANCELLED";
+            case "payment.refund-succeeded" -> "REFUND_SUCCEEDED#" + event.sequence() * SERIALS_OF_A_STEP;
+            case "payment.refund-failed" -> "REFUND_FAILED#" + event.sequence() * SERIALS_OF_A_STEP;
             default -> "";
         };
     }

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class Money {
 
     private static final Set<String> OF_A_PART = Set.of(
-            "user.credit-released.v1",
-            "payment.refund-succeeded.v1",
-            "payment.refund-failed.v1",
-            "payment.refund-cancelled.v1",
-            "payment.disputed.v1",
-            "payment.dispute-closed.v1");
+            "user.credit-released",
+            "payment.refund-succeeded",
+            "payment.refund-failed",
+            "payment.refund-cancelled",
+            "payment.disputed",
+            "payment.dispute-closed");
 
     private Money() {}
 
@@ -66,8 +66,8 @@ final class Money {
         }
         for (Event event : facts.events) {
             Order order = facts.orders.get(event.order());
-            if (order != null && event.amount() != null && !OF_A_PART.contains(event.type())) {
-                found.equal(event.type() + " of order", order.id(), order.total(), event.amount());
+            if (order != null && event.amount() != null && !OF_A_PART.contains(event.kind())) {
+                found.equal(event.kind() + " of order", order.id(), order.total(), event.amount());
             }
         }
     }
@@ -173,19 +173,18 @@ final class Money {
         }
         for (Entry capture : facts.evidence.books().ledger()) {
             var cancelled =
-                    Optional.ofNullable(capture.orderId()).flatMap(order -> facts.said(order, "order.cancelled.v1"));
+                    Optional.ofNullable(capture.orderId()).flatMap(order -> facts.said(order, "order.cancelled"));
             if (!capture.kind().equals("CAPTURE") || cancelled.isEmpty() || kept.containsKey(capture.orderId())) {
                 continue;
             }
             Instant at = cancelled.get().at();
             Instant latest = (capture.at().isAfter(at) ? capture.at() : at).plus(bound);
             Instant refunded = refunds.get(capture.reference());
-            if (refunded == null || refunded.isAfter(latest)) {
-                found.add(
-                        "capture " + capture.reference() + " of cancelled order",
-                        capture.orderId(),
-                        "refunded by " + latest,
-                        refunded == null ? "never refunded" : refunded);
+            String what = "capture " + capture.reference() + " of cancelled order";
+            if (refunded == null) {
+                found.add(what, capture.orderId(), "refunded by " + latest, "never refunded");
+            } else if (refunded.isAfter(latest)) {
+                found.addDelay(what, capture.orderId(), "refunded by " + latest, refunded);
             }
         }
     }

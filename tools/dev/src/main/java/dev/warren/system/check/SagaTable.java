@@ -36,19 +36,19 @@ final class SagaTable {
         }
     }
 
-    private static final String PLACED = "order.placed.v2";
-    private static final String REQUESTED = "order.payment-requested.v1";
-    private static final String CONFIRMED = "order.confirmed.v1";
-    private static final String CANCELLED = "order.cancelled.v1";
-    private static final String FULFILLED = "order.fulfilled.v1";
-    private static final String FREE_CONFIRMED = "order.free-confirmed.v1";
-    private static final String FREE_CANCELLED = "order.free-cancelled.v1";
-    private static final String RESERVED = "user.credit-reserved.v1";
-    private static final String REFUSED = "user.credit-refused.v1";
-    private static final String RELEASED = "user.credit-released.v1";
-    private static final String CAPTURED = "payment.captured.v1";
-    private static final String DECLINED = "payment.declined.v1";
-    private static final String REFUNDED = "payment.refunded.v1";
+    private static final String PLACED = "order.placed";
+    private static final String REQUESTED = "order.payment-requested";
+    private static final String CONFIRMED = "order.confirmed";
+    private static final String CANCELLED = "order.cancelled";
+    private static final String FULFILLED = "order.fulfilled";
+    private static final String FREE_CONFIRMED = "order.free-confirmed";
+    private static final String FREE_CANCELLED = "order.free-cancelled";
+    private static final String RESERVED = "user.credit-reserved";
+    private static final String REFUSED = "user.credit-refused";
+    private static final String RELEASED = "user.credit-released";
+    private static final String CAPTURED = "payment.captured";
+    private static final String DECLINED = "payment.declined";
+    private static final String REFUNDED = "payment.refunded";
 
     /**
      * A status of an order.
@@ -113,19 +113,19 @@ final class SagaTable {
 
     /** The steps of a payment that are no answer to its order, and the answers after which each may come. */
     static final Map<String, Set<String>> BETWEEN = Map.of(
-            "payment.action-required.v1",
+            "payment.action-required",
             Set.of("nothing"),
-            "payment.settling.v1",
+            "payment.settling",
             Set.of("nothing"),
-            "payment.refund-succeeded.v1",
+            "payment.refund-succeeded",
             Set.of(CAPTURED, REFUNDED),
-            "payment.refund-failed.v1",
+            "payment.refund-failed",
             Set.of(CAPTURED, REFUNDED),
-            "payment.refund-cancelled.v1",
+            "payment.refund-cancelled",
             Set.of(CAPTURED, REFUNDED),
-            "payment.disputed.v1",
+            "payment.disputed",
             Set.of(CAPTURED, REFUNDED),
-            "payment.dispute-closed.v1",
+            "payment.dispute-closed",
             Set.of(CAPTURED, REFUNDED));
 
     private SagaTable() {}
@@ -138,15 +138,15 @@ final class SagaTable {
         if (event.cause() != null
                 || steps.isEmpty()
                 || !Set.of(PLACED, REQUESTED, CANCELLED)
-                        .contains(steps.getLast().type())) {
+                        .contains(steps.getLast().kind())) {
             return false;
         }
         Event last = steps.getLast();
-        return event.type().equals(last.type())
+        return event.kind().equals(last.kind())
                 ? Objects.equals(event.reason(), last.reason())
-                : last.type().equals(CANCELLED)
-                        && event.type().equals(REQUESTED)
-                        && steps.stream().anyMatch(step -> step.type().equals(REQUESTED));
+                : last.kind().equals(CANCELLED)
+                        && event.kind().equals(REQUESTED)
+                        && steps.stream().anyMatch(step -> step.kind().equals(REQUESTED));
     }
 
     /** Where an order is that has said that last. */

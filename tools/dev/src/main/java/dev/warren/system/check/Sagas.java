@@ -37,8 +37,8 @@ final class Sagas {
     static void end(Facts facts, Findings found) {
         Map<UUID, Set<String>> paymentAnswers = facts.events.stream()
                 .filter(event -> event.order() != null)
-                .filter(event -> event.type().equals("payment.declined.v1")
-                        || event.type().equals("payment.refunded.v1"))
+                .filter(event ->
+                        event.kind().equals("payment.declined") || event.kind().equals("payment.refunded"))
                 .collect(Collectors.groupingBy(Event::order, Collectors.mapping(Event::type, Collectors.toSet())));
         for (Order order : facts.evidence.books().orders()) {
             List<Event> life = facts.lifeOf(order.id());
@@ -47,15 +47,15 @@ final class Sagas {
             }
             var entered = new HashSet<String>();
             for (Event event : life) {
-                if (!entered.add(event.type())) {
-                    found.add("order", order.id(), "only one " + event.type(), "repeated as event " + event.id());
+                if (!entered.add(event.kind())) {
+                    found.add("order", order.id(), "only one " + event.kind(), "repeated as event " + event.id());
                 }
             }
             if (!life.isEmpty()) {
                 found.equal(
                         "status of order",
                         order.id(),
-                        SagaTable.after(life.getLast().type())
+                        SagaTable.after(life.getLast().kind())
                                 .map(SagaTable.Stage::status)
                                 .orElse(null),
                         order.status());
@@ -67,10 +67,10 @@ final class Sagas {
     /** What a settled order says it has heard must have been said. */
     private static void answered(Order order, Facts facts, Set<String> paymentAnswers, Findings found) {
         if (!CREDIT_REFUSALS.contains(order.reason())
-                && facts.creditOf(order.id()).noneMatch(event -> event.type().equals("user.credit-released.v1"))) {
+                && facts.creditOf(order.id()).noneMatch(event -> event.kind().equals("user.credit-released"))) {
             found.add("settled order", order.id(), "a user.credit-released event", "missing");
         }
-        if (facts.said(order.id(), "order.payment-requested.v1").isPresent() && paymentAnswers.isEmpty()) {
+        if (facts.said(order.id(), "order.payment-requested").isPresent() && paymentAnswers.isEmpty()) {
             found.add("settled order", order.id(), "a payment.declined or payment.refunded event", "missing");
         }
     }
@@ -88,7 +88,7 @@ final class Sagas {
                 }
                 case "payment" -> follow(SagaTable.PAYMENT, aggregate, life, facts, found);
                 case "user" -> {
-                    if (life.getFirst().type().startsWith("user.credit-re")) {
+                    if (life.getFirst().kind().startsWith("user.credit-re")) {
                         follow(SagaTable.CREDIT, aggregate, life, facts, found);
                     }
                 }
@@ -125,18 +125,18 @@ final class Sagas {
             Set<SagaTable.Row> table, Aggregate aggregate, List<Event> life, Facts facts, Findings found) {
         String before = null;
         for (Event event : life) {
-            Set<String> places = SagaTable.BETWEEN.get(event.type());
+            Set<String> places = SagaTable.BETWEEN.get(event.kind());
             if (places != null) {
                 if (!places.contains(Objects.toString(before, "nothing"))) {
-                    found.add(event.type() + " of", aggregate, "after " + places, "after " + before);
+                    found.add(event.kind() + " of", aggregate, "after " + places, "after " + before);
                 }
                 continue;
             }
-            var step = new SagaTable.Row(before, event.type(), event.reason(), causeOf(event, facts));
+            var step = new SagaTable.Row(before, event.kind(), event.reason(), causeOf(event, facts));
             if (!table.contains(step)) {
                 found.add("step " + event.sequence() + " of", aggregate, "a step that the saga allows", step);
             }
-            before = event.type();
+            before = event.kind();
         }
     }
 
@@ -145,6 +145,6 @@ final class Sagas {
             return null;
         }
         Event cause = facts.byId.get(event.cause());
-        return cause == null ? "a message that was never published: " + event.cause() : cause.type();
+        return cause == null ? "a message that was never published: " + event.cause() : cause.kind();
     }
 }

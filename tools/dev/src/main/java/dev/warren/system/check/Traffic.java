@@ -42,6 +42,12 @@ public record Traffic(
             @Nullable Amount amount,
             @Nullable String reason) {
 
+        /** Returns the type without its version, so that a new version of an event needs no change of the checks. */
+        public String kind() {
+            int version = type.lastIndexOf(".v");
+            return version < 0 ? type : type.substring(0, version);
+        }
+
         /** All that is known of it is that it has to be delivered: so it stands alone, as the first about a subject of its own. */
         public static Event ofAGuest(UUID id, String type) {
             return new Event(id, type, id, 1, Instant.EPOCH, null, null, null, null);

@@ -1,12 +1,22 @@
 package dev.warren.system.check;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One row that breaks an invariant. */
-public record Violation(Invariant invariant, String what, String which, String expected, String actual) {
+/**
+ * One row that breaks an invariant.
+ *
+ * @param isDelay whether the right thing happened, only later than the limit allows
+ */
+public record Violation(
+        Invariant invariant, String what, String which, String expected, String actual, boolean isDelay) {
+
+    public Violation(Invariant invariant, String what, String which, String expected, String actual) {
+        this(invariant, what, which, expected, actual, false);
+    }
 
     @Override
     public String toString() {
@@ -26,6 +36,10 @@ public record Violation(Invariant invariant, String what, String which, String e
         void add(String what, @Nullable Object which, @Nullable Object expected, @Nullable Object actual) {
             found.add(new Violation(
                     invariant, what, String.valueOf(which), String.valueOf(expected), String.valueOf(actual)));
+        }
+
+        void addDelay(String what, @Nullable Object which, String expected, Instant actual) {
+            found.add(new Violation(invariant, what, String.valueOf(which), expected, actual.toString(), true));
         }
 
         void equal(String what, Object which, @Nullable Object expected, @Nullable Object actual) {

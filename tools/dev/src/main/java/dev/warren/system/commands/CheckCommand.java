@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "check",
         description = "Wait until the system is idle, then check that orders, credit, payments, messages"
-                + " and notifications are consistent.",
+                + " and notifications are consistent. A late refund or deadline is listed, but is no violation,"
+                + " because a pause or an outage causes the same.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:no violation was found",
@@ -61,6 +62,11 @@ public final class CheckCommand extends WritingCommand {
                         .formatted(it, it.text())));
         Consumer<Violation> found = violation -> {
             if (untold.contains(violation.invariant())) {
+                return;
+            }
+            // Nothing records when the system was paused or down, so a delay is no proof of a fault.
+            if (violation.isDelay()) {
+                out.println("Delayed, which is expected after a pause or an outage: " + violation);
                 return;
             }
             violations.incrementAndGet();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,27 @@ class CheckerTest {
     @Test
     void a_run_without_trouble_breaks_no_invariant() {
         assertThat(Checker.check(SmallRun.evidence())).isEmpty();
+    }
+
+    @Test
+    void a_new_version_of_every_event_breaks_no_invariant() {
+        var run = Tampered.of(SmallRun.evidence());
+        UnaryOperator<String> newer = type -> type.replaceFirst("\\.v\\d+$", ".v12");
+        run.events.replaceAll(event -> Tampered.with(event, "type", newer.apply(event.type())));
+        run.hears.replaceAll((service, types) -> types.stream().map(newer).collect(Collectors.toSet()));
+
+        assertThat(Checker.check(run.evidence())).isEmpty();
+    }
+
+    @Test
+    void a_late_refund_is_a_delay_and_a_missing_one_is_not() {
+        var run = Tampered.of(SmallRun.evidence());
+        run.ledger.replaceAll(it ->
+                it.kind().equals("REFUND") ? Tampered.with(it, "at", it.at().plusSeconds(3600)) : it);
+        assertThat(Checker.check(run.evidence())).isNotEmpty().allMatch(Violation::isDelay);
+
+        run.ledger.removeIf(it -> it.kind().equals("REFUND"));
+        assertThat(Checker.check(run.evidence())).isNotEmpty().noneMatch(Violation::isDelay);
     }
 
     @ParameterizedTest

@@ -183,9 +183,9 @@ public final class Shares implements AutoCloseable {
     /** For later; if it is about credit, and not about an order that nobody has, also for whoever has that. */
     private void add(Event event, Map<UUID, UUID> usersByOrder) {
         byTail.add(event);
-        UUID user = switch (event.type()) {
-            case "user.credit-reserved.v1", "user.credit-released.v1" -> usersByOrder.get(event.subject());
-            case "user.credit-limit-changed.v1" -> event.subject();
+        UUID user = switch (event.kind()) {
+            case "user.credit-reserved", "user.credit-released" -> usersByOrder.get(event.subject());
+            case "user.credit-limit-changed" -> event.subject();
             default -> null;
         };
         if (user != null) {
