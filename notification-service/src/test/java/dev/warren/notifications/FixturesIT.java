@@ -7,10 +7,14 @@ import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.topology.Definitions;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 class FixturesIT extends FixtureTest {
 
@@ -29,24 +33,84 @@ class FixturesIT extends FixtureTest {
                             vhost, List.of(NotificationService.PARTICIPANT), Catalogue.names(), Set.of()));
         }
 
+        /** Its domain has no ASCII form, which fails a notification as a mail server's refusal does. */
+        private static final String UNUSABLE_ADDRESS = "ada@ab--ü.example";
+
         private final MailSink mails = MailSink.start();
+
+        /** The two emails of an order can be sent at once, and a cancellation skips a confirmation that is not yet sent. */
+        @Override
+        protected Flow arrange(Flow recorded) {
+            Optional<FlowEvent> confirmation = first(recorded, it -> notifies(it, "order-confirmed"));
+            Flow flow = recorded;
+            if (confirmation.isPresent()) {
+                flow = flow.delaying(
+                                it -> causes(it, "order-cancelled") || notifies(it, "order-cancelled"),
+                                confirmation.get())
+                        .with(confirmation.get(), it -> it.with("time", Instant.EPOCH.toString()));
+            } else {
+                flow = first(flow, it -> causes(it, "order-cancelled"))
+                        .map(cancelled -> recorded.delaying(it -> causes(it, "order-confirmed"), cancelled))
+                        .orElse(flow);
+            }
+            return withContact(withContact(flow, "order-confirmed", 2), "order-cancelled", 3);
+        }
+
+        /** A recording has no personal events, so this adds the one that leads to a notification's outcome. */
+        private static Flow withContact(Flow flow, String template, int sequence) {
+            Optional<FlowEvent> cause = first(flow, it -> causes(it, template));
+            Optional<FlowEvent> contact = first(flow, it -> notifies(it, template))
+                    .map(outcome -> switch (outcome.reason()) {
+                        case "" -> address(flow.user(), "user.updated.v1", sequence, "ada@example.org");
+                        case "REFUSED_BY_MAIL_SERVER" ->
+                            address(flow.user(), "user.updated.v1", sequence, UNUSABLE_ADDRESS);
+                        case "ERASED_USER" ->
+                            told(flow.user(), "user.erased.v1", sequence, "{\"userId\":\"%s\"}".formatted(flow.user()));
+                        default -> null;
+                    });
+            if (cause.isEmpty() || contact.isEmpty()) {
+                return flow;
+            }
+            var events = new ArrayList<>(flow.events());
+            events.add(events.indexOf(cause.get()), contact.get());
+            return new Flow(flow.name(), events);
+        }
+
+        private static Optional<FlowEvent> first(Flow flow, Predicate<FlowEvent> which) {
+            return flow.events().stream().filter(which).findFirst();
+        }
+
+        private static boolean notifies(FlowEvent event, String template) {
+            return event.data().path("template").asText().equals(template);
+        }
+
+        private static boolean causes(FlowEvent event, String template) {
+            return event.isA(template.replace("-", ".")) || event.isA(template.replace("-", ".free-"));
+        }
 
         @Override
         protected Map<String, ?> configuration(Flow flow) {
-            return Map.of("notifications.smtp.port", mails.smtpPort());
+            boolean onlyRecords = first(
+                            flow, it -> it.data().path("channel").asText().equals("record"))
+                    .isPresent();
+            return Map.of(
+                    "notifications.smtp.port",
+                    mails.smtpPort(),
+                    "notifications.channel",
+                    onlyRecords ? "record" : "email");
         }
 
         @Override
         protected void prepare(Flow flow, Scene scene) {
-            String user = scene.actual(flow.user());
             if (!flow.publishes("notification.failed", "UNKNOWN_USER")
                     && !flow.publishes("notification.failed", "NO_ADDRESS")) {
-                scene.publish(told(user, "user.registered.v1", 1, """
-                        {"userId":"%s","name":"Ada","email":"ada@example.org"}""".formatted(user)));
+                scene.publish(address(scene.actual(flow.user()), "user.registered.v1", 1, "ada@example.org"));
             }
-            if (flow.publishes("notification.failed", "ERASED_USER")) {
-                scene.publish(told(user, "user.erased.v1", 2, "{\"userId\":\"%s\"}".formatted(user)));
-            }
+        }
+
+        private static FlowEvent address(String user, String type, int sequence, String email) {
+            return told(user, type, sequence, """
+                    {"userId":"%s","name":"Ada","email":"%s"}""".formatted(user, email));
         }
 
         private static FlowEvent told(String user, String type, int sequence, String data) {

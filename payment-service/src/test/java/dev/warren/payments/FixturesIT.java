@@ -2,6 +2,8 @@ package dev.warren.payments;
 
 import dev.warren.events.Catalogue;
 import dev.warren.local.fixtures.FixtureTest;
+import dev.warren.local.fixtures.Flow;
+import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.topology.Definitions;
 import java.util.List;
@@ -13,14 +15,60 @@ class FixturesIT extends FixtureTest {
         super(new PaymentStage());
     }
 
-    /** The simulated provider, which goes by the payment method of the flow. */
+    /** Makes the simulated provider decide as recorded, and repeats an operator's refunds. */
     static final class PaymentStage extends Stage {
+
+        private static final List<String> SIMULATED =
+                List.of("payment.captured", "payment.declined", "payment.refunded", "payment.refund-succeeded");
 
         PaymentStage() {
             super(
                     PaymentService.PARTICIPANT.name(),
                     PaymentService.PARTICIPANT.consumes(),
                     vhost -> Definitions.of(vhost, List.of(PaymentService.PARTICIPANT), Catalogue.names(), Set.of()));
+        }
+
+        /** A refund that an operator requested before the cancellation can complete after it. */
+        @Override
+        protected Flow arrange(Flow recorded) {
+            Flow flow = recorded;
+            for (FlowEvent event : recorded.publishedBy(PaymentService.PARTICIPANT.name())) {
+                String reference = event.data().path("providerReference").asText("sim_");
+                if (SIMULATED.stream().noneMatch(event::isA) || !reference.startsWith("sim_")) {
+                    throw new AssertionError(
+                            ("The recording cannot be replayed into payment-service, because its event %s"
+                                            + " comes from a real payment provider and a replay uses the simulated one."
+                                            + " Select the other services with --service.")
+                                    .formatted(event.type()));
+                }
+                if (event.isA("payment.refund-succeeded")) {
+                    flow = flow.delaying(it -> it.isA("order.cancelled"), event);
+                }
+            }
+            return flow;
+        }
+
+        /** An injected fault can have declined a payment method that would succeed. */
+        @Override
+        protected void prepare(Flow flow, Scene scene) {
+            boolean isInjected = flow.publishes("payment.declined", "DECLINED_BY_PROVIDER")
+                    && flow.events().stream()
+                            .noneMatch(it ->
+                                    it.data().path("paymentMethod").asText().equals("pm_card_declined"));
+            scene.client()
+                    .send("PUT", "/simulated-provider", isInjected ? "{\"declineRate\":1}" : "{}")
+                    .json(200);
+        }
+
+        @Override
+        protected void begin(FlowEvent event, Scene scene) {
+            if (event.isA("payment.refund-succeeded")) {
+                scene.client()
+                        .post(
+                                "/payments/%s/refunds".formatted(scene.actual(event.subject())),
+                                "{\"amount\":%s}".formatted(event.data().get("amount")))
+                        .json(202);
+            }
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.topology.Definitions;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 // manual:begin
@@ -26,20 +27,30 @@ class FixturesIT extends FixtureTest {
         }
 
         @Override
+        protected Map<String, ?> configuration(Flow flow) {
+            boolean isWaived = flow.events().stream().anyMatch(it -> it.data().has("waived"));
+            return Map.of("users.credit-limits", !isWaived);
+        }
+
+        @Override
         protected void prepare(Flow flow, Scene scene) {
             if (flow.publishes("user.credit-refused", "UNKNOWN_USER")) {
                 return;
             }
-            String currency = flow.publishedBy("order-service")
-                    .getFirst()
-                    .data()
-                    .at("/total/currency")
-                    .asText();
-            String other = currency.equals("USD") ? "EUR" : "USD";
+            var total = flow.events().stream()
+                    .flatMap(it -> it.data().findValues("total").stream())
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("The recording has no event with the order's total."));
+            String currency = total.get("currency").asText();
+            String amount = total.get("amount").asText();
+            if (flow.publishes("user.credit-refused", "CURRENCY_MISMATCH")) {
+                currency = currency.equals("USD") ? "EUR" : "USD";
+                amount = "0";
+            } else if (flow.publishes("user.credit-refused", "INSUFFICIENT_CREDIT")) {
+                amount = "0";
+            }
             var user = scene.client().post("/users", """
-                    {"name":"Ada","email":"ada@example.org","creditLimit":{"amount":"%s","currency":"%s"}}""".formatted(
-                            flow.publishes("user.credit-refused", "INSUFFICIENT_CREDIT") ? "0" : "100000000",
-                            flow.publishes("user.credit-refused", "CURRENCY_MISMATCH") ? other : currency));
+                    {"name":"Ada","email":"ada@example.org","creditLimit":{"amount":"%s","currency":"%s"}}""".formatted(amount, currency));
             scene.bind(flow.user(), user.id());
         }
     }

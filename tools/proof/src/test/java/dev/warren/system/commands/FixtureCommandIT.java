@@ -2,19 +2,35 @@ package dev.warren.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.Await;
+import dev.warren.local.TestSeed;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.FlowEvent;
+import dev.warren.system.check.collect.Quiescence;
+import dev.warren.system.replay.Recording;
+import dev.warren.system.rig.Broker;
+import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.SharedRig;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(SharedRig.class)
 @Tag("slow")
 class FixtureCommandIT {
 
+    private static final long SEED = TestSeed.of(FixtureCommandIT.class, 1);
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
     @Test
@@ -34,21 +50,9 @@ class FixtureCommandIT {
                         .filter(it -> !it.isA("order.cancelled"))
                         .map(FlowEvent::toString)
                         .toList());
-        ProcessBuilder command = Script.warren(
-                PROJECT,
-                "fixture",
-                "--service",
-                "user-service",
-                "unknown-user",
-                changed.toString(),
-                missing.toString());
-        System.getenv().forEach((name, value) -> {
-            if (name.startsWith("WARREN_TEST_AMQP_")) {
-                command.environment().put(name, value);
-            }
-        });
 
-        Process process = command.start();
+        Process process =
+                fixture(List.of("--service", "user-service", "unknown-user", changed.toString(), missing.toString()));
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(output)
@@ -61,5 +65,43 @@ class FixtureCommandIT {
                         "-  \"type\" : \"user.credit-released.v1\",",
                         "FIXTURE_FAILED");
         assertThat(process.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void the_recording_of_every_generated_order_passes_in_all_services(Rig system, @TempDir Path folder)
+            throws Exception {
+        var generated = new GeneratedOrders(system.edge("order-service"), new Random(SEED));
+        List<String> orders = generated.generate(12);
+        assertThat(generated.accepted()).containsExactly(GeneratedOrders.Action.values());
+        assertThat(new Quiescence(system.live(), Broker.FIGURES_AGE).await(Await.LIMIT))
+                .isEmpty();
+        var files = new ArrayList<String>();
+        for (String order : orders) {
+            List<FlowEvent> events =
+                    Recording.of(UUID.fromString(order), system.broker().administrator(), Await.LIMIT);
+            String text = events.stream().map(FlowEvent::toString).collect(Collectors.joining("\n"));
+            // Without security, every caller is staff. A customer's cancellation differs only in this field.
+            boolean byCustomer = files.size() % 2 == 0 && !text.contains("order.fulfilled");
+            Path file = folder.resolve(order + ".jsonl");
+            files.add(Files.writeString(file, byCustomer ? text.replace(",\"byStaff\":true", "") : text)
+                    .toString());
+        }
+
+        Process process = fixture(files);
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("Every service published the recorded events.");
+        assertThat(process.waitFor()).isZero();
+    }
+
+    private static Process fixture(List<String> arguments) throws IOException {
+        ProcessBuilder command = Script.warren(
+                PROJECT, Stream.concat(Stream.of("fixture"), arguments.stream()).toArray(String[]::new));
+        System.getenv().forEach((name, value) -> {
+            if (name.startsWith("WARREN_TEST_AMQP_")) {
+                command.environment().put(name, value);
+            }
+        });
+        return command.start();
     }
 }

@@ -1,0 +1,146 @@
+package dev.warren.orders;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.events.Catalogue;
+import dev.warren.events.OrderEvent.Placement;
+import dev.warren.events.OrderId;
+import dev.warren.local.fixtures.Flow;
+import dev.warren.local.fixtures.FlowEvent;
+import dev.warren.local.fixtures.Stage;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.Purchase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Repeats the commands of customers and staff that a flow implies, and lets its deadlines pass. */
+final class OrderStage extends Stage {
+
+    private static final String SERVICE = OrderService.PARTICIPANT.name();
+
+    private List<FlowEvent> own = List.of();
+
+    OrderStage() {
+        super(
+                SERVICE,
+                OrderService.PARTICIPANT.consumes(),
+                vhost -> Definitions.of(vhost, List.of(OrderService.PARTICIPANT), Catalogue.names(), Set.of()));
+    }
+
+    /** A command can overtake a reply that is already published. */
+    @Override
+    protected Flow arrange(Flow recorded) {
+        own = recorded.publishedBy(SERVICE);
+        Flow flow = recorded;
+        for (int i = 0; i < own.size(); i++) {
+            FlowEvent event = own.get(i);
+            if (event.cause() == null) {
+                flow = flow.delaying(consumedAfter(i), event);
+            }
+        }
+        return flow;
+    }
+
+    /** Selects the replies that the service had not consumed when it published its event with this index. */
+    private Predicate<FlowEvent> consumedAfter(int index) {
+        boolean isCancelled = own.subList(0, index + 1).stream().anyMatch(OrderStage::isCancellation);
+        return reply -> {
+            if (!OrderService.PARTICIPANT.consumes().contains(reply.type())) {
+                return false;
+            }
+            int effect = own.stream().map(FlowEvent::cause).toList().indexOf(reply.id());
+            if (effect >= 0) {
+                return effect > index;
+            }
+            boolean endsRefund = reply.isA("payment.refunded") || reply.isA("payment.declined");
+            return isCancelled && !(endsRefund && isResentWithoutPayment(index));
+        };
+    }
+
+    /** While an order waits for its refund, a resend repeats both the cancellation and the payment request. */
+    private boolean isResentWithoutPayment(int index) {
+        return isCancellation(own.get(index))
+                && own.subList(0, index).stream().anyMatch(OrderStage::isCancellation)
+                && (index + 1 == own.size() || isCancellation(own.get(index + 1)));
+    }
+
+    /** Publishes each event in the version of the flow. */
+    @Override
+    protected Map<String, ?> configuration(Flow flow) {
+        String older = own.stream()
+                .flatMap(event -> Catalogue.find(event.type()).stream())
+                .filter(type -> !Catalogue.newest(type).equals(type))
+                .map(type -> type.name())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return older.isEmpty() ? Map.of() : Map.of("messaging.versions", older);
+    }
+
+    @Override
+    protected void begin(FlowEvent event, Scene scene) {
+        var order = new OrderId(UUID.fromString(scene.actual(event.subject())));
+        int index = own.indexOf(event);
+        boolean wasCancelled = own.subList(0, index).stream().anyMatch(OrderStage::isCancellation);
+        if (index == 0) {
+            submit(new OrderInput.PlaceOrder(new Purchase(placement(event, scene), null)), scene);
+        } else if (event.isA("order.fulfilled")) {
+            submit(new OrderInput.FulfillOrder(order), scene);
+        } else if (isCancellation(event) && !wasCancelled) {
+            cancel(order, event, scene);
+        } else if (isCancellation(event) || !wasCancelled) {
+            if (isResentWithoutPayment(index)) {
+                // Waits until the service has consumed the end of the refund.
+                scene.change("update orders set id = id where id = '%s' and outstanding = 'RELEASE'".formatted(order));
+            }
+            submit(new OrderInput.ResendRequest(order), scene);
+        }
+    }
+
+    private static Placement placement(FlowEvent placed, Scene scene) {
+        ObjectNode data = placed.data().deepCopy();
+        for (String id : List.of("orderId", "userId")) {
+            data.put(id, scene.actual(data.get(id).asText()));
+        }
+        return (Placement) Catalogue.read(placed.type(), data.toString().getBytes(UTF_8));
+    }
+
+    private static void cancel(OrderId order, FlowEvent cancellation, Scene scene) {
+        if (cancellation.reason().endsWith("_TIMEOUT")) {
+            scene.change(
+                    "update orders set deadline = now() - interval '1 hour' where id = '%s' and deadline is not null"
+                            .formatted(order));
+        } else if (cancellation.data().path("byStaff").asBoolean()) {
+            submit(new OrderInput.CancelOrder(order), scene);
+        } else {
+            submit(new OrderInput.CancelOwnOrder(order, null), scene);
+        }
+    }
+
+    /** The HTTP routes would need user-service for a free order, and a token for a customer's cancellation. */
+    @SuppressWarnings("unchecked") // the service has one bean of this type
+    private static void submit(OrderInput command, Scene scene) {
+        ((Commands<OrderInput, ?>) scene.bean(Commands.class)).submit(command).join();
+    }
+
+    private static boolean isCancellation(FlowEvent event) {
+        return event.isA("order.cancelled") || event.isA("order.free-cancelled");
+    }
+
+    static Optional<FlowEvent> cancellation(Flow flow) {
+        return flow.events().stream().filter(OrderStage::isCancellation).findFirst();
+    }
+
+    /** Returns whether an event is in the timeline of its order. */
+    static boolean concerns(FlowEvent event) {
+        return event.publisher().equals(SERVICE)
+                || OrderService.PARTICIPANT.consumes().contains(event.type());
+    }
+}
