@@ -19,6 +19,7 @@ import org.apiguardian.api.API;
  * @param answers the request types that it handles
  * @param documents links to its API descriptions, under the keys {@code openapi} and {@code asyncapi}; each is a URL or
  *     a path on the gateway
+ * @param paused whether an operator has paused its decider, so that it consumes none of the decider's events
  * @since 0.1.0
  */
 @API(status = STABLE)
@@ -28,7 +29,8 @@ public record Profile(
         List<String> publishes,
         List<String> consumes,
         List<String> answers,
-        Map<String, String> documents) {
+        Map<String, String> documents,
+        boolean paused) {
 
     /** The profile of an instance whose heartbeats contain none. It counts as ready. */
     public static final Profile UNKNOWN = new Profile(true, false, List.of(), List.of(), List.of(), Map.of());
@@ -44,6 +46,17 @@ public record Profile(
         documents = Map.copyOf(documents);
     }
 
+    /** Creates the profile of an instance that is not paused. */
+    public Profile(
+            boolean ready,
+            boolean foreign,
+            List<String> publishes,
+            List<String> consumes,
+            List<String> answers,
+            Map<String, String> documents) {
+        this(ready, foreign, publishes, consumes, answers, documents, false);
+    }
+
     /** Returns the profile of a service, without links to API descriptions. */
     public static Profile of(Participant service, List<String> publishes, boolean ready) {
         return new Profile(
@@ -51,6 +64,11 @@ public record Profile(
     }
 
     Profile with(Map<String, String> links) {
-        return new Profile(ready, foreign, publishes, consumes, answers, links);
+        return new Profile(ready, foreign, publishes, consumes, answers, links, paused);
+    }
+
+    /** Returns a copy with this value of {@link #paused()}. */
+    public Profile withPaused(boolean isPaused) {
+        return new Profile(ready, foreign, publishes, consumes, answers, documents, isPaused);
     }
 }

@@ -197,6 +197,17 @@ public final class Registry implements AutoCloseable {
     }
 
     /**
+     * Returns the last instance of each service that has vanished without deregistering since this instance started.
+     * To dismiss one in all registries, {@linkplain #relay relay} its deregistration.
+     *
+     * @hidden
+     */
+    @API(status = API.Status.INTERNAL)
+    public List<Instance> missing() {
+        return view.missing(clock.instant());
+    }
+
+    /**
      * Returns why the broker refuses the registry to this instance, or empty if it does not.
      *
      * @hidden

@@ -66,6 +66,9 @@ final class RegistryContract {
             if (type.equals(HEARTBEAT) && !event.has("profile")) {
                 event.set("profile", JSON.valueToTree(Profile.UNKNOWN));
             }
+            if (event.get("profile") instanceof ObjectNode profile && !profile.has("paused")) {
+                profile.put("paused", false);
+            }
             return JSON.treeToValue(event, RECORDS.get(type));
         } catch (IOException e) {
             throw new UncheckedIOException("The body is not a valid %s event".formatted(type), e);

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class View {
     private final UUID self;
     private final Duration expiry;
     private final Map<Place, Life> lives = new HashMap<>();
+    private final Map<String, Life> missing = new TreeMap<>();
     private @Nullable Life echo;
     private @Nullable Instant deafSince;
     private Instant hearingSince = Instant.MIN;
@@ -90,11 +92,13 @@ public final class View {
         }
         var life = new Life(heartbeat, now, false);
         lives.put(place, life);
+        missing.remove(heartbeat.service());
         echo = own ? life : echo;
         return known == null || !known.id().equals(life.id());
     }
 
     public synchronized void hear(Left left, Instant now) {
+        missing.remove(left.service());
         lives.replaceAll(
                 (place, life) -> life.id().equals(left.instanceId()) ? new Life(life.heartbeat(), now, true) : life);
     }
@@ -115,6 +119,16 @@ public final class View {
                         .thenComparing(Instance::startedAt)
                         .thenComparing(Instance::id))
                 .toList();
+    }
+
+    /**
+     * Returns the last instance of each service whose instances all expired without deregistering, by service. A
+     * heartbeat or a deregistration of that service removes it.
+     */
+    synchronized List<Instance> missing(Instant now) {
+        Instant until = until(now);
+        forgetWhoIsGone(until);
+        return missing.values().stream().map(life -> instance(life, until)).toList();
     }
 
     /** Or its clock was set back, so that nobody would be missed for as long as that. */
@@ -140,7 +154,20 @@ public final class View {
     }
 
     private void forgetWhoIsGone(Instant until) {
-        lives.values().removeIf(life -> isGone(life, until));
+        List<Life> gone =
+                lives.values().stream().filter(life -> isGone(life, until)).toList();
+        gone.forEach(life -> lives.remove(Place.of(life.heartbeat())));
+        for (Life life : gone) {
+            String service = life.heartbeat().service();
+            if (!life.left() && missing.size() < MOST && !isRunning(service)) {
+                missing.put(service, life);
+            }
+        }
+    }
+
+    private boolean isRunning(String service) {
+        return lives.values().stream()
+                .anyMatch(life -> !life.left() && life.heartbeat().service().equals(service));
     }
 
     /** Up to when silence says something about whoever is silent. */

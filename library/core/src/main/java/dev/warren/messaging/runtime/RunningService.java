@@ -254,9 +254,10 @@ public final class RunningService {
 
     private Profile profile() {
         return Profile.of(
-                participant,
-                contract.types().stream().filter(participant::publishes).toList(),
-                isReady());
+                        participant,
+                        contract.types().stream().filter(participant::publishes).toList(),
+                        isReady())
+                .withPaused(runtime.isPaused());
     }
 
     private void measure() {
@@ -361,6 +362,10 @@ public final class RunningService {
 
     public UnconsumedQueues unconsumedQueues() {
         return unconsumed;
+    }
+
+    public Links links() {
+        return links;
     }
 
     public Registry registry() {

@@ -60,6 +60,24 @@ class ViewTest {
     }
 
     @Test
+    void a_service_whose_last_instance_expires_is_missing_until_it_returns_or_is_deregistered() {
+        Heartbeat clean = beat("clean", 3, 8082, START);
+        Heartbeat dismissed = beat("dismissed", 4, 8083, START);
+        List.of(OTHER, clean, dismissed, beat("self", 5, 8084, START)).forEach(it -> view.hear(it, START));
+        view.hear(new Left(clean.instanceId(), "clean"), START);
+        selfBeats(0, 15);
+        assertThat(view.missing(after(15))).isEmpty();
+
+        selfBeats(20, 600);
+        assertThat(view.missing(after(600))).extracting(Instance::service).containsExactly("dismissed", "other");
+
+        view.hear(new Left(dismissed.instanceId(), "dismissed"), after(600));
+        assertThat(view.missing(after(600))).extracting(Instance::service).containsExactly("other");
+        view.hear(beat("other", 6, 8085, after(600)), after(600));
+        assertThat(view.missing(after(600))).isEmpty();
+    }
+
+    @Test
     void an_instance_that_is_heard_again_is_up_again() {
         view.hear(OTHER, START);
         view.hear(OTHER, after(10));
