@@ -1925,6 +1925,7 @@ components:
               answers: []
               documents:
                 openapi: /openapi
+              paused: false
     registry.left.v1:
       name: registry.left.v1
       title: Left
@@ -3374,6 +3375,9 @@ components:
               description: "Links to API descriptions, under the keys openapi and asyncapi."
               additionalProperties:
                 type: string
+            paused:
+              type: boolean
+              description: "Whether an operator has paused the instance's decider. If absent, it is not paused."
     registry.left.v1:
       title: Left
       description: An instance of a service is stopping. Do not send it further requests.

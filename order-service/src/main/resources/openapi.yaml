@@ -495,7 +495,7 @@ paths:
   /events:
     get:
       summary: Streams the events of all services as server-sent events.
-      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the events of their own orders. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset` and `closing`, which have no id."
+      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the events of their own orders. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset`, `closing` and `live`, which have no id."
       operationId: events
       parameters:
         - name: types
@@ -513,6 +513,15 @@ paths:
           description: only events that belong to the order with this id
           schema:
             type: string
+        - name: recent
+          in: query
+          description: "how many of the latest events to send first, 0 to 1,000. They come from about the last 2,000 events of the journal. If it is not 0, the control event `live` follows them. Ignored with `Last-Event-ID`"
+          schema:
+            maximum: 1000
+            minimum: 0
+            type: integer
+            format: int32
+            default: 0
         - name: Last-Event-ID
           in: header
           description: the id of the last event that the client received

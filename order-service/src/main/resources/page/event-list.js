@@ -67,7 +67,7 @@ export function eventList(log, session) {
   }
 
   const nothing = () => (shown.order
-    ? empty("No events of this order", "The list has only the latest events since you opened the page.", "search")
+    ? empty("No events of this order", "The list has only the latest events.", "search")
     : empty("No events yet", "Events appear here as orders move.", "pulse"));
 
   return {

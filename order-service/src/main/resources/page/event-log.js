@@ -33,6 +33,12 @@ export function eventLog(ordersPerSecond) {
       list(entry);
     },
 
+    /** Empties the list, because the feed starts again with its recent events. */
+    restart() {
+      all = [];
+      listed = [];
+    },
+
     /** Takes an order's id or its end, also as the page shortens it. An empty text removes the limit. */
     limitTo(text) {
       order = text.replace(/^(…|\.{3})/, "").toLowerCase();

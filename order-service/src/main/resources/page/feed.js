@@ -9,11 +9,14 @@ const LONGEST_WAIT = 15_000;
 /** Whoever was away for longer is not told what came in between: it is the present that the page shows. */
 const AWAY = 10_000;
 
+const RECENT = 100;
+
 /**
  * The one connection to `/events` that all views share. By fetch, as EventSource cannot show a token. Comes back by itself, from where it
  * was; rests while the tab is hidden.
  *
  * `on(listener)`: each event, a CloudEvent `{type, source, subject, time, correlationid, traceparent, data, …}`; returns what ends it.
+ * The second argument is true for the recent events with which a new connection begins.
  * `onState(listener)`: `{name: "connecting"|"connected"|"waiting"|"refused"|"hidden", since: Date, problem: Problem|null, isNew: boolean}`,
  * at once and on every change; `isNew` if it is connected and has not heard what came before.
  */
@@ -26,6 +29,7 @@ export function openFeed() {
   let wake = () => {};
   let attempts = 0;
   let isTooSlow = false;
+  let isPast = false;
 
   function become(name, { problem = null, isNew = false } = {}) {
     // Since when it waits counts from the break, not from the latest try.
@@ -38,6 +42,10 @@ export function openFeed() {
     if (type === "reset") {
       return;
     }
+    if (type === "live") {
+      isPast = false;
+      return;
+    }
     if (type === "closing") {
       isTooSlow = JSON.parse(data).code === "TOO_SLOW";
       return;
@@ -45,7 +53,7 @@ export function openFeed() {
     const event = JSON.parse(data);
     for (const listener of listeners) {
       try {
-        listener(event);
+        listener(event, isPast);
       } catch (e) {
         reportError(e);
       }
@@ -76,14 +84,15 @@ export function openFeed() {
       become("connecting");
     }
     const headers = lastEventId ? { "Last-Event-ID": lastEventId } : {};
-    const answer = await request("GET", "/events", { headers, signal: stop.signal });
+    const answer = await request("GET", `/events?recent=${RECENT}`, { headers, signal: stop.signal });
     attempts = 0;
-    become("connected", { isNew: lastEventId === "" });
+    isPast = lastEventId === "";
+    become("connected", { isNew: isPast });
     await read(answer);
     if (isTooSlow) {
       isTooSlow = false;
       lastEventId = "";
-      throw new Problem("This tab could not keep up with the live feed. Some events were skipped and are not counted.");
+      throw new Problem("This tab could not keep up with the live feed. Some events were skipped.");
     }
   }
 

@@ -14,10 +14,13 @@ import {withReversals} from "./reversals.js";
 import {sampleOrders} from "./sample.js";
 import {oneIn} from "./sampling.js";
 import {guidedTour} from "./tour.js";
-import {clock, money, shortId} from "./words.js";
+import {money, shortId} from "./words.js";
 
 const LATEST = 7;
 const KEPT_READINGS = 60;
+
+/** The totals are read less often on a busy day, so that the page has at most this many orders counted per second. */
+const COUNTED_PER_SECOND = 5000;
 
 const CONNECTION = {
   connecting: ["Connecting", ""], connected: ["Connected", "good"], waiting: ["Reconnecting", "bad"], refused: ["Signed out", "bad"], hidden: ["Paused", ""],
@@ -27,12 +30,20 @@ let isPaused = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 const maySimulate = ({isOperator, simulated}) => isOperator && simulated;
 
-export function liveView({session, feed, counted, log}) {
+export function liveView({session, feed, counted, log, status}) {
   const events = eventList(log, session);
   const samples = maySimulate(session) && sampleOrders();
   const tour = maySimulate(session) && guidedTour();
   let inProgress = [];
   let latest = [];
+  let totals = {};
+  let totalsDueAt = 0;
+
+  async function loadTotals() {
+    if (Date.now() < totalsDueAt) return;
+    totals = await api.get(`/page/api/totals?since=${new Date().setHours(0, 0, 0, 0)}`);
+    totalsDueAt = Date.now() + 1000 * totals.PLACED / COUNTED_PER_SECOND;
+  }
 
   return {
     title: "Live",
@@ -41,7 +52,7 @@ export function liveView({session, feed, counted, log}) {
     async load() {
       if (tour) tour.check();
       const [counts, items] = await Promise.all([
-        api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`).then((page) => withReversals(page.items)), events.load(),
+        api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`).then((page) => withReversals(page.items)), events.load(), loadTotals(),
       ]);
       inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
       latest = isChoosingFrom(".latest") ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
@@ -56,7 +67,7 @@ export function liveView({session, feed, counted, log}) {
       figures(counted, inProgress),
       h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
         h("div", {class: "stack"},
-          card("Order saga", [sagaMap(counted, stages), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
+          card("Order saga", [sagaMap(counted, {stages, totals, paused: status.latest().paused}), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
           h("div", {class: "last"}, card("Latest orders", latestOrders(latest, session), h("a", {href: link("orders")}, "All orders")))),
         h("div", {class: "stack"}, tour && h("div", {class: "tour-place"}, tour.card()), events.card())),
     ],
@@ -80,7 +91,7 @@ function figures(counted, inProgress) {
 
 function legend(counted) {
   const sampled = oneIn(counted.rate("PLACED", 3));
-  return h("p", {class: "legend"}, `Select a step to list its orders. Totals count from ${clock(counted.since())}. `,
+  return h("p", {class: "legend"}, "Select a step to list its orders. Totals count the orders that were placed today. ",
     !isPaused && (sampled === 1 ? "Each dot is an order in slow motion." : `The dots show 1 order in ${sampled}, in slow motion.`));
 }
 

@@ -10,8 +10,8 @@ const STUCK_MILLIS = 5000;
 
 export const currentLayout = () => (matchMedia("(max-width: 820px)").matches ? NARROW : WIDE);
 
-/** @param stages the counts of the nodes at which orders wait, from GET /page/api/stages */
-export function sagaMap(counted, stages) {
+/** `stages` counts the orders at the nodes where they wait, and `totals` those of today at the others. `paused` lists services. */
+export function sagaMap(counted, {stages, totals, paused}) {
   const {size, nodes, edges} = currentLayout();
   return h("svg", {class: "map", viewBox: `0 0 ${size.join(" ")}`, role: "group", "aria-label": "The order saga"},
     h("marker", {id: "arrow", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 9, markerHeight: 9, markerUnits: "userSpaceOnUse", orient: "auto"},
@@ -25,17 +25,19 @@ export function sagaMap(counted, stages) {
     })),
     h("g", {id: "dots", "data-unmanaged": true}),
     Object.entries(NODES).map(([id, node]) =>
-      box(id, nodes[id], node.waitsFor ? waiting(node, stages.find((it) => it.stage === id)) : passing(node, id, counted))));
+      box(id, nodes[id], node.waitsFor ? waiting(node, stages.find((it) => it.stage === id), paused) : passing(node, totals[id], counted.rate(id)))));
 }
 
-function waiting({title, waitsFor}, {orders, since}) {
+function waiting({title, waitsFor}, {orders, since}, paused) {
   const millis = orders > 0 ? Date.now() - Date.parse(since) : 0;
   const isStuck = millis > STUCK_MILLIS;
-  return {title, count: orders, unit: "waiting", note: isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor, kind: isStuck ? "warn stuck" : "info"};
+  const isPaused = paused.includes(waitsFor) || paused.includes("order-service");
+  const note = isPaused ? "service is paused" : isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor;
+  return {title, count: orders, unit: "waiting", note, kind: isStuck ? "warn stuck" : "info"};
 }
 
-const passing = ({title, tone}, id, counted) =>
-  ({title, count: counted.total(id), unit: "", note: `${rate(counted.rate(id))} per second`, kind: `${tone} passing`});
+const passing = ({title, tone}, count, perSecond) =>
+  ({title, count, unit: "today", note: `${rate(perSecond)} per second`, kind: `${tone} passing`});
 
 function box(id, [x, y, width = NODE_WIDTH], {title, count, unit, note, kind}) {
   return h("svg:a", {class: `stage ${kind} ${count === 0 ? "idle" : ""}`, href: link("orders", {stage: id}), "data-stage": id},

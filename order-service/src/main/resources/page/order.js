@@ -51,7 +51,7 @@ export function orderView({session, feed, status}, id) {
       about: `${money(order.total)} · placed ${absolute(order.placedAt)}`,
       actions: actions(order, session),
     }),
-    state(order),
+    state(order, status.latest().paused),
     h("div", {class: "optional"}, letters && lettersCard(letters)),
     h("div", {class: "columns"},
       h("div", {class: "stack"},
@@ -71,13 +71,15 @@ export function orderView({session, feed, status}, id) {
   return {title: `Order ${shortId(id)}`, load, render, close: stopListening};
 }
 
-function state(order) {
+function state(order, pausedServices) {
   const {state: name, tone, why, waits, next} = orderInWords(order);
+  const paused = waits ? pausedServices.filter((it) => it === "order-service" || waits.includes(it)) : [];
   const deadline = order.deadline && (Date.parse(order.deadline) > Date.now()
     ? `The deadline is ${clock(order.deadline)}, ${relative(order.deadline)}.`
-    : "The deadline has passed, so the order is about to be cancelled.");
+    : !paused.includes("order-service") && "The deadline has passed, so the order is about to be cancelled.");
   return h("div", {id: "order-state"}, notice(tone || "info",
-    h("strong", null, [why, waits && `Waiting for ${waits}`].filter(Boolean).join(". ") || name), h("p", null, next, " ", deadline)));
+    h("strong", null, [why, waits && `Waiting for ${waits}`].filter(Boolean).join(". ") || name),
+    paused.map((it) => h("p", null, `An operator has paused ${it}.`)), h("p", null, next, " ", deadline)));
 }
 
 function actions(order, {isStaff, isOperator}) {

@@ -83,7 +83,7 @@ function start(session) {
   feed.on(counted.add);
   feed.on(log.add);
   feed.onState(({name, problem, isNew}) => {
-    if (isNew) counted.restart();
+    if (isNew) [counted, log].forEach((it) => it.restart());
     if (name === "refused") showView(signInView(problem), "Warren");
   });
   setInterval(() => document.hidden || counted.endSecond(), 1000);

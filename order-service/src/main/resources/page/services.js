@@ -1,8 +1,9 @@
 // The Services view: each service's instances, backlog and pause, the queues, and the simulated provider.
 import {api, tryGet} from "./api.js";
+import {ask} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {duration, number, relative} from "./console/format.js";
-import {badge, card, detail, facts, heading} from "./console/parts.js";
+import {badge, button, card, detail, facts, heading} from "./console/parts.js";
 import {deciderButton, pausedBy, pauseOf} from "./console/pause.js";
 import {queueTable} from "./console/queues.js";
 import {link} from "./console/shell.js";
@@ -10,7 +11,7 @@ import {consoleOf} from "./consoles.js";
 import {WELL} from "./health.js";
 import {parse, total} from "./prometheus.js";
 import {providerCard} from "./provider.js";
-import {isHealthy} from "./status.js";
+import {isHealthy, isMissing} from "./status.js";
 import {sentence} from "./words.js";
 
 /** An outbox is emptied within milliseconds, so an older message waits for the broker. */
@@ -34,12 +35,16 @@ export const servicesView = ({status}) => ({
     }),
     h("div", {class: "services"}, services.map(serviceCard)),
     h("div", {class: "columns"},
-      card("Queues", queueTable(services.filter((it) => !it.foreign).flatMap(queues))),
+      card("Queues", queueTable(services.flatMap(queues))),
       providerCard(provider)),
   ],
 });
 
 async function withMetrics(service) {
+  if (service.missing?.queue) {
+    const {data} = await tryGet(`/page/api/missing/${encodeURIComponent(service.name)}/backlog`);
+    return {...service, metrics: parse(""), backlog: data?.messages};
+  }
   if (service.foreign || service.instances.length === 0) return {...service, metrics: parse("")};
   const [{data}, overview] = await Promise.all([
     tryGet(`/services/${service.name}/prometheus`),
@@ -48,7 +53,9 @@ async function withMetrics(service) {
   return {...service, metrics: parse(data ?? ""), overview};
 }
 
-const queues = ({name, metrics}) => [
+const queues = (service) => (service.missing?.queue ? [{name: service.missing.queue, messages: service.backlog}] : service.foreign ? [] : reportedQueues(service));
+
+const reportedQueues = ({name, metrics}) => [
   {
     name: `${name}.events`,
     messages: total(metrics, "warren_queue_messages", `queue="${name}.events"`),
@@ -57,7 +64,20 @@ const queues = ({name, metrics}) => [
   {name: `${name}.events.retry.*`, messages: total(metrics, "warren_queue_messages", `queue="${name}.events.retry.`)},
 ];
 
+const missingCard = ({name, missing}) => h("div", {"data-key": name}, card(name, [
+  h("ul", {class: "rows"}, h("li", null, h("div", null,
+    h("strong", null, "It stopped without deregistering"), detail(`Its last heartbeat was ${relative(missing.lastSeen)}.`),
+    missing.queue && detail(`Its events wait in the queue ${missing.queue}.`)))),
+  h("div", {class: "padded ruled"}, button("Dismiss", () => ask({
+    title: `Dismiss ${name}?`,
+    text: "The service leaves this page until it registers again. If it has a queue, that keeps collecting events until you delete it.",
+    confirm: "Dismiss",
+    perform: () => api.delete(`/page/api/missing/${encodeURIComponent(name)}`),
+  }))),
+], badge("Missing", "bad")));
+
 function serviceCard(service) {
+  if (isMissing(service)) return missingCard(service);
   const {name, foreign, instances, metrics, parked, overview} = service;
   const pause = overview?.decider && pauseOf(overview, name);
   const state = instances.length === 0 ? badge("Down", "bad") : !isHealthy(service) ? badge("Unhealthy", "bad")

@@ -16,20 +16,16 @@ export function statistics(length = 60) {
   const listeners = new Set();
   let seconds = [];
   let current = newSecond();
-  let totals = {};
-  let since = new Date();
-
-  function arrive(node) {
-    current.arrivals[node] = (current.arrivals[node] ?? 0) + 1;
-    totals[node] = (totals[node] ?? 0) + 1;
-  }
 
   return {
-    add(event) {
+    /** A past event only shows where its order is. It is not counted, and moves no dot. */
+    add(event, isPast = false) {
       const id = event.correlationid;
       const before = orders.get(id) ?? {at: []};
       const {edges, at} = move(before.at, event);
       if (edges.length === 0) return;
+      const second = isPast ? newSecond() : current;
+      const arrive = (node) => (second.arrivals[node] = (second.arrivals[node] ?? 0) + 1);
       let {placedAt} = before;
       if (edges[0].startsWith("PLACED>")) {
         placedAt = Date.parse(event.time);
@@ -39,14 +35,14 @@ export function statistics(length = 60) {
         // An order that waits for two replies is settled by the second.
         if (from !== to && (to !== "SETTLED" || at[0] === "SETTLED")) arrive(to);
         if (placedAt !== undefined && (to === "CONFIRMED" || to === "CANCELLED")) {
-          current.millis.push(Math.max(0, Date.parse(event.time) - placedAt));
+          second.millis.push(Math.max(0, Date.parse(event.time) - placedAt));
           placedAt = undefined;
         }
       }
       orders.delete(id);
       orders.set(id, {at, placedAt});
       if (orders.size > MAX_ORDERS) orders.delete(orders.keys().next().value);
-      listeners.forEach((listener) => listener(id, edges));
+      if (!isPast) listeners.forEach((listener) => listener(id, edges));
     },
 
     /** Calls the listener with an order's id and the edges that it takes. Returns a function that stops the calls. */
@@ -55,22 +51,13 @@ export function statistics(length = 60) {
       return () => listeners.delete(listener);
     },
 
-    /** Starts counting again, because events were missed. */
-    restart() {
-      orders.clear();
-      totals = {};
-      since = new Date();
-    },
-
-    since: () => since,
+    /** Forgets where the orders are, because events were missed. */
+    restart: () => orders.clear(),
 
     endSecond() {
       seconds = [...seconds, current].slice(-length);
       current = newSecond();
     },
-
-    /** Returns how many orders have arrived at a node since the restart. */
-    total: (node) => totals[node] ?? 0,
 
     /** Returns the mean arrivals per second over the last seconds. */
     rate(node, window = 10) {

@@ -13,31 +13,41 @@ const INTERVAL_MILLIS = 3000;
 /** The gateway's codes for an instance that gave no response. */
 const NO_RESPONSE = ["NO_INSTANCE", "BAD_GATEWAY", "GATEWAY_TIMEOUT"];
 
-/** A status is {waiting, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}; each instance has a `health` in words. */
+/**
+ * A status is {waiting, paused, services, provider, problem}. A service is {name, foreign, instances, parked, isPaused}, with
+ * `missing` if it has vanished without deregistering. Each instance has a `health` in words.
+ */
 export function watchStatus({isStaff, isOperator}, onChange) {
   const names = new Set(SERVICES);
-  let latest = {waiting: [], services: []};
+  let latest = {waiting: [], paused: [], services: []};
   let reading = null;
   let timer;
 
   async function readServices() {
-    const {data, problem} = await tryGet("/services");
-    if (problem) return {problem};
+    const [{data, problem}, vanished] = await Promise.all([tryGet("/services"), tryGet("/page/api/missing")]);
+    if (problem || vanished.problem) return {problem: problem ?? vanished.problem};
+    // Once a missing service is dismissed, it leaves the list.
+    vanished.data.filter((it) => !SERVICES.includes(it.name)).forEach((it) => names.delete(it.name));
     const instances = await Promise.all(data.items.map(withHealth));
     // A service stays in the list when its last instance stops, unless it only registered over HTTP.
     instances.filter((it) => !it.foreign).forEach((it) => names.add(it.name));
     return {
       problem: null,
-      services: [...new Set([...names, ...instances.map((it) => it.name)])].map((name) => {
+      services: [...new Set([...names, ...[...instances, ...vanished.data].map((it) => it.name)])].map((name) => {
         const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
-        return {name, foreign: !names.has(name), instances: own, parked: Math.max(0, ...own.map((it) => it.parked ?? 0)), isPaused: own.some((it) => it.isPaused)};
+        return {
+          name, foreign: !names.has(name), instances: own, missing: own.length === 0 && vanished.data.find((it) => it.name === name),
+          parked: Math.max(0, ...own.map((it) => it.parked ?? 0)), isPaused: own.some((it) => it.isPaused),
+        };
       }),
     };
   }
 
   async function readAll() {
-    const [waiting, services, provider] = await Promise.all([tryGet("/orders/waiting"), isOperator && readServices(), isOperator && tryGet("/simulated-provider")]);
-    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, provider};
+    const [waiting, paused, services, provider] = await Promise.all([
+      tryGet("/orders/waiting"), tryGet("/page/api/paused"), isOperator && readServices(), isOperator && tryGet("/simulated-provider"),
+    ]);
+    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, paused: paused.data ?? latest.paused, provider};
     onChange();
     return latest;
   }
@@ -72,6 +82,9 @@ async function withHealth(instance) {
 
 export const isHealthy = ({instances}) => instances.length > 0 && instances.every((it) => it.health === WELL);
 
+/** The shop's own services are always listed, so they are down and cannot be dismissed. */
+export const isMissing = ({name, missing}) => Boolean(missing) && !SERVICES.includes(name);
+
 const sum = (numbers) => numbers.reduce((total, it) => total + it, 0);
 
 /** Returns the number of things that need attention, by the path of their view. */
@@ -85,12 +98,14 @@ export function alerts(status) {
   const {waiting, services, provider} = status;
   const count = counts(status);
   const alert = (tone, path, text) => h("a", {class: tone, href: link(path)}, icon("alert"), text);
-  const down = services.filter((it) => it.instances.length === 0);
+  const down = services.filter((it) => it.instances.length === 0 && !isMissing(it));
+  const missing = services.filter(isMissing);
   const unhealthy = services.filter((it) => it.instances.length > 0 && !isHealthy(it));
   const paused = services.filter((it) => it.isPaused);
   const named = (list, state) => (list.length === 1 ? `${list[0].name} is ${state}` : `${list.length} services are ${state}`);
   return [
     down.length > 0 && alert("bad", "services", named(down, "down")),
+    missing.length > 0 && alert("bad", "services", named(missing, "missing")),
     unhealthy.length > 0 && alert("bad", "services", named(unhealthy, "unhealthy")),
     paused.length > 0 && alert("warn", "services", named(paused, "paused")),
     count["dead-letters"] > 0 && alert("bad", "dead-letters", `${plural(count["dead-letters"], "dead letter")} parked`),

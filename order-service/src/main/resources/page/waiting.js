@@ -35,8 +35,9 @@ const groupCard = (group, session) => h("div", {class: "group", "data-key": grou
   group.resendHelps && button("Resend requests", () => resend(group), "primary"))));
 
 /** The API's `step` names shell commands for a wait on a service, so the page gives its own advice for those. */
-function advice({cause, step, resendHelps}, {isOperator}) {
+function advice({cause, waitsFor, step, resendHelps}, {isOperator}) {
   if (cause === "CUSTOMER" || cause === "BANK") return `${sentence(step)}.`;
+  if (waitsFor.endsWith("is paused")) return isOperator ? ["Resume it under ", h("a", {href: link("services")}, "Services"), "."] : `${sentence(step)}.`;
   if (!resendHelps) return isOperator ? ["End the outage that ", h("a", {href: link("services")}, "Services"), " shows. The orders then continue."] : "Notify an operator. The orders continue when the outage ends.";
   return cause === "PAYMENT" || cause === "REFUND"
     ? "If the payment provider has an outage, wait: the orders continue when it ends. Otherwise resend the requests."

@@ -63,9 +63,17 @@ test("orders are counted by the second, with the time that they took", () => {
   assert.deepEqual([counted.rate("PLACED"), counted.latency(0.99), counted.medians()], [1, 2_000, [8, 2_000]]);
 
   counted.endSecond();
-  assert.deepEqual([counted.arrivals("PLACED"), counted.total("PLACED")], [[0, 0], 2]);
-  counted.restart();
-  assert.equal(counted.total("PLACED"), 0);
+  assert.deepEqual(counted.arrivals("PLACED"), [0, 0]);
+});
+
+test("a past event moves no dot and counts for no rate, but its order continues from there", () => {
+  const counted = statistics(1);
+  const moves = [];
+  counted.onMove((id, edges) => moves.push(...edges));
+  counted.add(event("order.placed.v2", "a", 1_000), true);
+  counted.add(event("order.payment-requested.v1", "a", 1_500));
+  counted.endSecond();
+  assert.deepEqual([counted.rate("PLACED"), counted.rate("PAYMENT"), moves], [0, 1, ["CREDIT>PAYMENT"]]);
 });
 
 /** Each story is the events of one order, as a type and an optional reason, and the edges that the order takes. */
@@ -102,7 +110,8 @@ test("an order that waits for two replies is settled once, by the second", () =>
   const counted = statistics();
   const settled = ["order.cancelled.v1", "payment.refunded.v1", "user.credit-released.v1"].map((type) => {
     counted.add(event(type, "a", 0, { reason: "PAYMENT_TIMEOUT" }));
-    return counted.total("SETTLED");
+    counted.endSecond();
+    return counted.arrivals("SETTLED").at(-1);
   });
   assert.deepEqual(settled, [0, 0, 1]);
 });

@@ -5,6 +5,7 @@ import dev.warren.edge.feed.Feed;
 import dev.warren.edge.feed.Owners;
 import dev.warren.edge.feed.Selection;
 import dev.warren.edge.problem.Ids;
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import io.micronaut.core.io.buffer.ReadBufferFactory;
@@ -34,6 +35,8 @@ import reactor.core.publisher.Flux;
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 final class EventsController {
 
+    private static final int MAX_RECENT = 1_000;
+
     private final Feed feed;
 
     EventsController(Feed feed) {
@@ -44,12 +47,15 @@ final class EventsController {
      * Streams the events of all services as server-sent events. Personal data is omitted. The {@code event} field is
      * the event type, and {@code data} is the CloudEvent in structured JSON. Customers receive only the events of their
      * own orders. A client that reconnects with {@code Last-Event-ID} receives the events it missed. The feed also
-     * sends the control events {@code reset} and {@code closing}, which have no id.
+     * sends the control events {@code reset}, {@code closing} and {@code live}, which have no id.
      *
      * @param types a comma-separated list of event types: {@code order.placed.v1} for one version, {@code order.placed}
      *     for all versions, or a wildcard such as {@code order.*}
      * @param subject only events whose subject is this id
      * @param order only events that belong to the order with this id
+     * @param recent how many of the latest events to send first, 0 to 1,000. They come from about the last 2,000 events
+     *     of the journal. If it is not 0, the control event {@code live} follows them. Ignored with
+     *     {@code Last-Event-ID}
      * @param lastEventId the id of the last event that the client received
      */
     @Get(produces = MediaType.TEXT_EVENT_STREAM, headRoute = false)
@@ -62,14 +68,19 @@ final class EventsController {
             @Nullable @QueryValue String types,
             @Nullable @QueryValue String subject,
             @Nullable @QueryValue String order,
+            @QueryValue(defaultValue = "0") @Schema(minimum = "0", maximum = "1000") int recent,
             @Parameter(name = "Last-Event-ID") @Nullable @Header("Last-Event-ID") String lastEventId,
             Caller caller) {
+        if (recent < 0 || recent > MAX_RECENT) {
+            throw ProblemException.invalid(
+                    "recent", recent, "must be 0 to %s but was %s".formatted(MAX_RECENT, recent));
+        }
         var selection = new Selection(
                 Selection.types(types),
                 Optional.ofNullable(subject).map(it -> Ids.parse("subject", it)),
                 Optional.ofNullable(order).map(it -> Ids.parse("order", it)),
                 caller.only());
-        return feed.open(caller, selection, lastEventId).thenApply(blocks -> answer(http, blocks));
+        return feed.open(caller, selection, lastEventId, recent).thenApply(blocks -> answer(http, blocks));
     }
 
     private static HttpResponse<ByteBody> answer(ServerHttpRequest<?> http, Flux<byte[]> blocks) {

@@ -21,10 +21,15 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.joda.money.Money;
@@ -46,10 +51,19 @@ class MapController {
                             .collect(Collectors.joining(", ")))
             + " where (deadline is not null or outstanding <> 'NOTHING') and ";
 
+    /** An order's id is a UUIDv7, so a range of the primary key selects the orders of a period. */
+    private static final String TOTALS = Stage.PASSED.stream()
+            .map(it -> "count(*) filter (where %s) as %s".formatted(it.condition, it))
+            .collect(Collectors.joining(", ", "select ", " from orders where id >= ? and "));
+
+    private static final int UUID_TIME_SHIFT = 16;
+
     private final Orders orders;
     private final DataSource database;
+    private final Clock clock;
 
-    MapController(Orders orders, DataSource database) {
+    MapController(Orders orders, DataSource database, Clock clock) {
+        this.clock = clock;
         this.orders = orders;
         this.database = database;
     }
@@ -76,6 +90,33 @@ class MapController {
                             return new Counts(row.number("total"), stages);
                         },
                         visible.values().toArray())
+                .getFirst();
+    }
+
+    /**
+     * Counts the orders that were placed on the caller's current day, by their stage.
+     *
+     * @param since the start of that day, in milliseconds since 1970
+     */
+    @Get("/totals")
+    Map<Stage, Long> totals(@QueryValue long since, Caller caller) throws SQLException {
+        // Limits the rows that a caller can have counted. A day has at most 25 hours.
+        long now = clock.millis();
+        long from = Math.clamp(since, now - Duration.ofHours(25).toMillis(), now);
+        Condition visible = visibleTo(caller);
+        var values = new ArrayList<Object>(visible.values());
+        values.addFirst(new UUID(from << UUID_TIME_SHIFT, 0));
+        return Sql.select(
+                        database,
+                        TOTALS + visible.sql(),
+                        row -> {
+                            var totals = new EnumMap<Stage, Long>(Stage.class);
+                            for (Stage stage : Stage.PASSED) {
+                                totals.put(stage, row.number(stage.name()));
+                            }
+                            return totals;
+                        },
+                        values.toArray())
                 .getFirst();
     }
 

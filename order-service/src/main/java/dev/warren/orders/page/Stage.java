@@ -26,6 +26,9 @@ enum Stage {
     /** The stages in which an order waits for a reply. */
     static final List<Stage> WAITING = List.of(CREDIT, PAYMENT, DELAYED, RELEASE, REFUND);
 
+    /** The other stages, for which the map shows totals. */
+    static final List<Stage> PASSED = List.of(PLACED, CONFIRMED, FULFILLED, CANCELLED, SETTLED);
+
     final String condition;
 
     Stage(String condition) {

@@ -3,13 +3,26 @@ package dev.warren.orders.support;
 import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.events.Provider;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.registry.Instance;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Whom a wait is due to, by what this instance knows without asking anybody, and the one step that helps. */
 @Singleton
-record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider) {
+public record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider) {
 
     record Advice(String waitsFor, String step, boolean resendHelps) {}
+
+    /** Returns the services whose running instances are all paused. Other services report a pause in their heartbeats. */
+    public Set<String> pausedServices() {
+        var paused = new TreeSet<String>();
+        List<Instance> running = instances.all();
+        running.forEach(it -> paused.add(it.service()));
+        running.stream().filter(it -> !it.profile().paused()).forEach(it -> paused.remove(it.service()));
+        return paused;
+    }
 
     Advice of(Wait wait) {
         return switch (wait) {
@@ -36,6 +49,12 @@ record Diagnosis(Messaging messaging, LiveInstances instances, Provider provider
         }
         if (instances.all().stream().noneMatch(it -> it.service().equals(service))) {
             return new Advice(service + ", which is not running", "start the service with ./warren up", false);
+        }
+        if (pausedServices().contains(service)) {
+            return new Advice(
+                    service + ", which is paused",
+                    "ask an operator to resume %s; the deadlines of the orders are not extended".formatted(service),
+                    false);
         }
         String behind = provider == Provider.STRIPE ? " and Stripe" : " and the payment provider";
         String resend = "resend the requests, which is safe to repeat: ./warren orders resend " + wait;

@@ -82,6 +82,31 @@ class EventsIT {
     }
 
     @Test
+    void a_new_client_can_begin_with_the_latest_events_that_it_selects() throws Exception {
+        String order = UUID.randomUUID().toString();
+        String query = "?recent=2&order=" + order;
+        try (var first = FeedClient.of(service.uri(), query)) {
+            await().until(() -> first.types().equals(List.of("live")));
+            var ids = new ArrayList<String>();
+            for (int i = 0; i < 3; i++) {
+                ids.add(say("notification.sent.v1", order));
+                say("notification.sent.v1", UUID.randomUUID().toString());
+            }
+            first.awaitIds(ids);
+
+            try (var second = FeedClient.of(service.uri(), query);
+                    var resumed = FeedClient.of(service.uri(), query, null, first.lastId())) {
+                ids.add(say("notification.failed.v1", order));
+
+                second.awaitIds(ids.subList(1, 4));
+                assertThat(second.types().indexOf("live")).isEqualTo(2);
+                resumed.awaitIds(ids.subList(3, 4));
+            }
+        }
+        service.client().get("/events?recent=1001").problem(400, "INVALID_VALUE");
+    }
+
+    @Test
     void types_subject_and_order_select() throws Exception {
         String order = UUID.randomUUID().toString();
         try (var exact = FeedClient.of(service.uri(), "?types=order.placed.v1");

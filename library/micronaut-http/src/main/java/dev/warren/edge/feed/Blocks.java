@@ -13,6 +13,8 @@ final class Blocks {
     private static final Pattern MARK =
             Pattern.compile("(0|[1-9][0-9]{0,17})-([0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12})");
 
+    static final String LIVE = notice("live", "LIVE", "The recent events end here");
+
     private Blocks() {}
 
     private static String text(Mark mark) {

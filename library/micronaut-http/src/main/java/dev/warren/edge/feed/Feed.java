@@ -100,15 +100,26 @@ public final class Feed implements GracefulShutdownCapable {
      * @throws UnavailableException if this instance has too many readers, or stops
      */
     public CompletionStage<Flux<byte[]>> open(Caller caller, Selection selection, @Nullable String lastEventId) {
+        return open(caller, selection, lastEventId, 0);
+    }
+
+    /**
+     * Like {@link #open(Caller, Selection, String)}.
+     *
+     * @param recent how many of the latest events in memory a client without {@code lastEventId} receives first. Unless
+     *     it is 0, the control event {@code live} follows them.
+     */
+    public CompletionStage<Flux<byte[]>> open(
+            Caller caller, Selection selection, @Nullable String lastEventId, int recent) {
         Mark wanted = lastEventId == null ? null : Blocks.mark(lastEventId);
-        FeedReader reader = enter(caller, selection, wanted);
+        FeedReader reader = enter(caller, selection, wanted, recent);
         return reader.placed()
                 .copy()
                 .completeOnTimeout(null, PLACED.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(settled -> reader.flux());
     }
 
-    private synchronized FeedReader enter(Caller caller, Selection selection, @Nullable Mark wanted) {
+    private synchronized FeedReader enter(Caller caller, Selection selection, @Nullable Mark wanted, int recent) {
         if (stopping || readers >= settings.readers()) {
             throw new UnavailableException(
                     stopping
@@ -128,7 +139,7 @@ public final class Feed implements GracefulShutdownCapable {
             fanOut = new FanOut(messaging, events, settings, meters, tracing, this::left, this::isOver);
             fanOut.start();
         }
-        var reader = new FeedReader(caller, selection, wanted, clock, settings, fanOut::wake);
+        var reader = new FeedReader(caller, selection, wanted, recent, clock, settings, fanOut::wake);
         readers++;
         readersOf.merge(caller.name(), 1, Integer::sum);
         fanOut.add(reader);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -35,6 +36,7 @@ final class FeedReader {
 
     private final Caller caller;
     private final Selection selection;
+    private final int recent;
     private final InstantSource clock;
     private final FeedSettings settings;
     private final Runnable wake;
@@ -48,6 +50,7 @@ final class FeedReader {
     private @Nullable Mark wanted;
     private boolean isPlaced;
     private long passed;
+    private long lastRecent = -1;
     private int epoch;
     private @Nullable CatchUp catchUp;
     private boolean resetIsTold;
@@ -58,6 +61,7 @@ final class FeedReader {
 
     /**
      * @param wanted where it was last; null for a newcomer
+     * @param recent how many past events a newcomer receives
      * @param clock by which the caller's token expires
      * @param wake called when there may be something to do
      */
@@ -65,12 +69,14 @@ final class FeedReader {
             Caller caller,
             Selection selection,
             @Nullable Mark wanted,
+            int recent,
             InstantSource clock,
             FeedSettings settings,
             Runnable wake) {
         this.caller = caller;
         this.selection = selection;
         this.wanted = wanted;
+        this.recent = recent;
         this.clock = clock;
         this.settings = settings;
         this.wake = wake;
@@ -137,7 +143,7 @@ final class FeedReader {
         this.epoch = epoch;
         boolean isAhead = wanted != null && !window.reaches(wanted.offset());
         if (wanted == null) {
-            goOnFrom(window.last(), window);
+            placeNewcomer(window);
         } else if (window.has(wanted)) {
             goOnFrom(wanted.offset(), window);
         } else if (!isAhead || now - since > AHEAD.toNanos()) {
@@ -145,6 +151,20 @@ final class FeedReader {
                 catchUp = started;
                 placed.complete(null);
             });
+        }
+    }
+
+    private void placeNewcomer(Window window) {
+        long end = window.last();
+        List<FeedEvent> past = window.latest(recent, selection);
+        if (!past.isEmpty()) {
+            lastRecent = past.getLast().offset();
+            goOnFrom(past.getFirst().offset() - 1, window);
+            return;
+        }
+        goOnFrom(end, window);
+        if (recent > 0) {
+            piece.add(Blocks.LIVE);
         }
     }
 
@@ -233,6 +253,10 @@ final class FeedReader {
                 passed = event.offset();
                 if (selection.test(event)) {
                     piece.add(event.block());
+                }
+                if (passed == lastRecent) {
+                    lastRecent = -1;
+                    piece.add(Blocks.LIVE);
                 }
             }
         }

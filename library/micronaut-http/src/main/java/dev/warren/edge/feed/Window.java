@@ -3,6 +3,7 @@ package dev.warren.edge.feed;
 import dev.warren.messaging.journal.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The latest events, a bounded number of bytes of them, in the order of the journal, without a gap. Thread-safe. */
@@ -83,6 +84,11 @@ final class Window {
     synchronized List<FeedEvent> after(long offset, int atMost) {
         int from = firstAfter(offset);
         return List.copyOf(events.subList(from, Math.min(events.size(), from + atMost)));
+    }
+
+    /** Returns the latest events that match, at most {@code count}, oldest first. */
+    synchronized List<FeedEvent> latest(int count, Predicate<FeedEvent> matches) {
+        return events.reversed().stream().filter(matches).limit(count).toList().reversed();
     }
 
     private int firstAfter(long offset) {

@@ -57,7 +57,7 @@ class FeedReaderTest {
         var everything = new Selection(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
         var settings =
                 new FeedSettings(1, 1, 1 << 16, Duration.ofMinutes(1), Duration.ofHours(1), lifetime, Duration.ZERO);
-        var reader = new FeedReader(Caller.ANYBODY, everything, null, Instant::now, settings, () -> {});
+        var reader = new FeedReader(Caller.ANYBODY, everything, null, 0, Instant::now, settings, () -> {});
         reader.flux().subscribe();
         return reader;
     }

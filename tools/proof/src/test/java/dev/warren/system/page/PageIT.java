@@ -3,12 +3,15 @@ package dev.warren.system.page;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.warren.system.page.Visit.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import dev.warren.edge.security.SigningSecret;
 import dev.warren.edge.security.TokenSigner;
+import dev.warren.local.Ports;
 import dev.warren.local.Secrets;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
@@ -17,6 +20,7 @@ import dev.warren.system.rig.Site.Extras;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -70,6 +74,72 @@ class PageIT {
 
         visit.sees("order-state", "Cancelled: the payment was declined");
         visit.sees("Credit released");
+    }
+
+    @Test
+    void a_page_that_is_opened_later_shows_the_latest_events_and_the_totals_of_the_day() throws IOException {
+        String order = place(register(), "pm_card_visa");
+        visit.open("#/live");
+        assertThat(event(order, "notification.sent.v1")).hasCount(1);
+
+        visit.page().reload();
+
+        assertThat(event(order, "order.placed")).hasCount(1);
+        assertThat(event(order, "notification.sent.v1")).hasCount(1);
+        assertThat(visit.stage("CONFIRMED")).containsText(Pattern.compile("Confirmed [1-9][\\d,]* today"));
+        long tomorrow = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
+        assertThat(door.read("/page/api/totals?since=" + tomorrow).get("PLACED").asInt())
+                .isZero();
+    }
+
+    @Test
+    void a_service_that_vanishes_is_shown_as_missing_with_its_queue_until_it_is_dismissed() throws IOException {
+        var registration = Map.of("port", Ports.anyFree(), "renewSeconds", 1, "consumes", List.of("order.placed.v2"));
+        door.put("/registry/loyalty", registration).expect(200);
+        visit.open("#/services");
+        visit.sees("alerts", "loyalty is missing");
+
+        visit.page().reload();
+
+        visit.sees("Degraded");
+        assertThat(visit.page().locator("[data-key=loyalty]")).containsText("It stopped without deregistering");
+        assertThat(visit.row("loyalty.events")).isVisible();
+        visit.isAccessible();
+        visit.screenshot("missing");
+        visit.page().locator("[data-key=loyalty] button").click();
+        visit.inDialog("Dismiss").click();
+        assertThat(visit.page().locator("[data-key=loyalty]")).hasCount(0);
+        assertThat(visit.section("alerts")).not().containsText("loyalty");
+    }
+
+    @Test
+    void the_views_that_explain_a_wait_name_the_service_that_is_paused() throws Exception {
+        String user = register();
+        var pause = Map.of("name", "payment-service", "scope", "service");
+        String handlers = "/services/payment-service/page/api/console/handlers/";
+        door.post(handlers + "pause", pause).expect(200);
+        String order;
+        try {
+            await().until(() -> door.read("/page/api/paused").toString().contains("payment-service"));
+            order = place(user, "pm_card_visa");
+            visit.open("#/orders/" + order);
+            visit.sees("order-state", "An operator has paused payment-service");
+            visit.open("#/live");
+            assertThat(visit.stage("PAYMENT")).containsText("service is paused");
+            try (var database = system.database().connect("order-service")) {
+                Sql.update(
+                        database,
+                        "update orders set placed_at = placed_at - interval '1 hour' where id = ?",
+                        UUID.fromString(order));
+            }
+            visit.open("#/waiting");
+            visit.sees("payment-service, which is paused");
+            visit.sees("Resume it under Services");
+        } finally {
+            door.post(handlers + "resume", pause).expect(200);
+        }
+        visit.open("#/orders/" + order);
+        visit.sees("order-state", "Confirmed");
     }
 
     @Test

@@ -8,6 +8,8 @@ import com.microsoft.playwright.Route;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.Rig;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -35,8 +37,13 @@ class PageQualityIT {
             assertThat(visit.page().locator("a[href=asyncapi]")).hasAttribute("download", "asyncapi.yaml");
             visit.page().getByLabel("Theme").selectOption("dark");
             assertThat(visit.page().locator("html")).hasCSS("color-scheme", "dark");
+            visit.open("#/live");
+            assertThat(visit.section("events").boundingBox().y)
+                    .isLessThan(visit.page().locator(".map").boundingBox().y);
             checkAllViews(visit, order, "phone");
             assertThat(visit.page().locator("header").boundingBox().height).isLessThan(60);
+            assertThat(visit.page().locator("#navigation .label").last().boundingBox().width)
+                    .isGreaterThan(30);
 
             visit.page().route("**/orders/" + order, Route::abort);
             visit.sees("Out of date. The shop does not answer.");
@@ -76,7 +83,15 @@ class PageQualityIT {
 
     @Test
     void with_more_orders_than_it_can_draw_the_map_animates_some_and_counts_all(Rig system) throws Exception {
-        try (var visit = Chromium.visit(system.service("order-service"), new NewContextOptions())) {
+        // In this time zone it is about noon, so that all orders count for today.
+        var noon = new NewContextOptions()
+                .setTimezoneId(String.format(
+                        Locale.ROOT, "Etc/GMT%+d", LocalTime.now(ZoneOffset.UTC).getHour() - 12));
+        long before = system.edge("order-service")
+                .read("/page/api/totals?since=0")
+                .get("PLACED")
+                .asLong();
+        try (var visit = Chromium.visit(system.service("order-service"), noon)) {
             visit.sees("connection", "Connected");
             try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, Duration.ZERO)) {
                 visit.sees(Pattern.compile("The dots show 1 order in \\d+"));
@@ -85,7 +100,8 @@ class PageQualityIT {
                 int accepted = orders.stop().size();
                 visit.button("Pause animation").click();
 
-                assertThat(visit.stage("PLACED")).containsText(String.format(Locale.US, "Placed %,d ", accepted));
+                assertThat(visit.stage("PLACED"))
+                        .containsText(String.format(Locale.US, "Placed %,d ", before + accepted));
             }
             assertThat(visit.complaints()).isEmpty();
         }

@@ -1,0 +1,114 @@
+package dev.warren.orders.page;
+
+import com.rabbitmq.client.Channel;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Roles;
+import dev.warren.messaging.Messaging;
+import dev.warren.messaging.UnavailableException;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.registry.Instance;
+import dev.warren.messaging.registry.Registry;
+import dev.warren.messaging.registry.RegistryEvent;
+import dev.warren.orders.support.Diagnosis;
+import io.micronaut.core.annotation.Introspected;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Delete;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Status;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import io.micronaut.security.annotation.Secured;
+import io.swagger.v3.oas.annotations.Hidden;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the services that are paused, and those that have vanished without deregistering. */
+@Hidden
+@Controller("/page/api")
+@Secured(Roles.OPERATOR)
+@ExecuteOn(TaskExecutors.BLOCKING)
+class ServiceStatusController {
+
+    private static final Logger log = LoggerFactory.getLogger(ServiceStatusController.class);
+
+    private final Messaging messaging;
+    private final Diagnosis diagnosis;
+
+    ServiceStatusController(Messaging messaging, Diagnosis diagnosis) {
+        this.messaging = messaging;
+        this.diagnosis = diagnosis;
+    }
+
+    @Get("/paused")
+    @Secured({Roles.SUPPORT, Roles.OPERATOR})
+    Set<String> paused() {
+        return diagnosis.pausedServices();
+    }
+
+    /** @param queue null if the service registered no consumed events */
+    @Introspected
+    record Missing(String name, Instant lastSeen, @Nullable String queue) {
+
+        static Missing of(Instance last) {
+            String queue = last.profile().consumes().isEmpty() ? null : last.service() + ".events";
+            return new Missing(last.service(), last.lastSeen(), queue);
+        }
+    }
+
+    @Get("/missing")
+    List<Missing> missing() {
+        return registry().missing().stream().map(Missing::of).toList();
+    }
+
+    /** @param messages null if the broker does not report them; newer brokers do so only to the queue's own users */
+    @Introspected
+    record Backlog(@Nullable Long messages) {}
+
+    @Get("/missing/{name}/backlog")
+    Backlog backlog(String name) {
+        String queue = Missing.of(find(name)).queue();
+        try {
+            return new Backlog(queue == null ? null : messagesIn(queue));
+        } catch (IOException e) {
+            log.debug("The broker did not report the length of queue {}", queue, e);
+            return new Backlog(null);
+        }
+    }
+
+    private long messagesIn(String queue) throws IOException {
+        Channel channel = messaging.engine().service().links().consuming().channel();
+        try {
+            return channel.messageCount(queue);
+        } finally {
+            Link.abort(channel);
+        }
+    }
+
+    /** Publishes the deregistration that the service omitted, so that every instance forgets it. */
+    @Delete("/missing/{name}")
+    @Status(HttpStatus.NO_CONTENT)
+    void dismiss(String name) {
+        if (!registry().relay(new RegistryEvent.Left(find(name).id(), name)).join()) {
+            throw new UnavailableException(
+                    "the dismissal could not be published to the broker", Duration.ofSeconds(1), null);
+        }
+    }
+
+    private Instance find(String name) {
+        return registry().missing().stream()
+                .filter(it -> it.service().equals(name))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.notFound("missing service", name));
+    }
+
+    private Registry registry() {
+        return messaging.registry().orElseThrow();
+    }
+}
