@@ -2,6 +2,9 @@ package dev.warren.local;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -35,7 +38,7 @@ public class TestSurroundings implements AutoCloseable {
 
     /** @param definitions what everybody needs on the broker, by the name of the vhost */
     public TestSurroundings(UnaryOperator<String> definitions) {
-        vhost.admin().importDefinitions(definitions.apply(vhost.name()));
+        vhost.admin().importDefinitions(withoutUsers(definitions.apply(vhost.name())));
         try {
             var factory = new ConnectionFactory();
             factory.setUri(vhost.amqpUri());
@@ -44,6 +47,21 @@ public class TestSurroundings implements AutoCloseable {
             channel = connection.createChannel();
         } catch (IOException | TimeoutException | GeneralSecurityException e) {
             throw new IllegalStateException("Could not connect to the test broker", e);
+        }
+    }
+
+    /**
+     * Users belong to the whole broker, so importing them would erase the passwords of a system that runs there. The
+     * service under test signs in as the owner of the virtual host.
+     */
+    private static String withoutUsers(String definitions) {
+        try {
+            return new ObjectMapper()
+                    .readValue(definitions, ObjectNode.class)
+                    .remove(List.of("users", "permissions", "topic_permissions"))
+                    .toString();
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("The broker definitions must be a JSON object", e);
         }
     }
 

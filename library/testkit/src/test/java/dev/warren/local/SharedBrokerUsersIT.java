@@ -1,0 +1,31 @@
+package dev.warren.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code ./warren fixture} uses the broker of the running system, whose users have the names of the tested services. */
+@Tag("slow")
+class SharedBrokerUsersIT {
+
+    @Test
+    void the_definitions_of_a_tested_service_leave_the_password_of_its_broker_user_alone() {
+        String user = "service-" + UUID.randomUUID();
+        String password = Secrets.newPassword();
+        try (var running = TestBroker.freshVhost()) {
+            RabbitAdmin admin = running.admin();
+            admin.putUser(user, password, "management");
+            try (var tested = new TestSurroundings(vhost -> """
+                    {"users": [{"name": "%s", "tags": "management"}],
+                     "queues": [{"name": "inbox", "vhost": "%s", "durable": true, "auto_delete": false, "arguments": {}}]}""".formatted(user, vhost))) {
+                assertThat(tested.waiting("inbox")).isZero();
+                assertThat(admin.get("users/" + user).path("password_hash").asText())
+                        .isNotEmpty();
+            } finally {
+                admin.deleteUser(user);
+            }
+        }
+    }
+}
