@@ -515,7 +515,7 @@ paths:
             type: string
         - name: recent
           in: query
-          description: "how many of the latest events to send first, 0 to 1,000. They come from about the last 2,000 events of the journal. If it is not 0, the control event `live` follows them. Ignored with `Last-Event-ID`"
+          description: "how many of the latest events to send first, 0 to 1,000. They come from the memory of the instance. If it is not 0, the control event `live` follows them. Ignored with `Last-Event-ID`"
           schema:
             maximum: 1000
             minimum: 0

@@ -31,8 +31,8 @@ export function sagaMap(counted, {stages, totals, paused}) {
 function waiting({title, waitsFor}, {orders, since}, paused) {
   const millis = orders > 0 ? Date.now() - Date.parse(since) : 0;
   const isStuck = millis > STUCK_MILLIS;
-  const isPaused = paused.includes(waitsFor) || paused.includes("order-service");
-  const note = isPaused ? "service is paused" : isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor;
+  const pause = paused.includes("order-service") ? "the saga is paused" : paused.includes(waitsFor) && "service is paused";
+  const note = pause || (isStuck ? `for up to ${duration(Math.round(millis / 1000) * 1000)}` : waitsFor);
   return {title, count: orders, unit: "waiting", note, kind: isStuck ? "warn stuck" : "info"};
 }
 

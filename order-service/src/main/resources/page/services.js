@@ -64,10 +64,10 @@ const reportedQueues = ({name, metrics}) => [
   {name: `${name}.events.retry.*`, messages: total(metrics, "warren_queue_messages", `queue="${name}.events.retry.`)},
 ];
 
-const missingCard = ({name, missing}) => h("div", {"data-key": name}, card(name, [
+const missingCard = ({name, missing, backlog}) => h("div", {"data-key": name}, card(name, [
   h("ul", {class: "rows"}, h("li", null, h("div", null,
     h("strong", null, "It stopped without deregistering"), detail(`Its last heartbeat was ${relative(missing.lastSeen)}.`),
-    missing.queue && detail(`Its events wait in the queue ${missing.queue}.`)))),
+    missing.queue && detail(backlog == null ? `Check in the broker whether its events wait in ${missing.queue}.` : `Its events wait in ${missing.queue}.`)))),
   h("div", {class: "padded ruled"}, button("Dismiss", () => ask({
     title: `Dismiss ${name}?`,
     text: "The service leaves this page until it registers again. If it has a queue, that keeps collecting events until you delete it.",

@@ -42,7 +42,24 @@ class FixturesIT extends FixtureTest {
                                     .formatted(event.type()));
                 }
                 if (event.isA("payment.refund-succeeded")) {
-                    flow = flow.delaying(it -> it.isA("order.cancelled"), event);
+                    flow = endingAtCancellation(flow.delaying(it -> it.isA("order.cancelled"), event), reference);
+                }
+            }
+            return flow;
+        }
+
+        /** If that refund has returned everything, the delayed cancellation itself causes {@code payment.refunded}. */
+        private static Flow endingAtCancellation(Flow flow, String refund) {
+            var cancellation = flow.events().stream()
+                    .filter(it -> it.isA("order.cancelled"))
+                    .findFirst();
+            for (FlowEvent event : flow.events()) {
+                if (cancellation.isPresent()
+                        && event.isA("payment.refunded")
+                        && event.data().path("providerReference").asText().equals(refund)) {
+                    return flow.with(
+                            event,
+                            it -> it.with("causationid", cancellation.get().id()));
                 }
             }
             return flow;

@@ -3,9 +3,11 @@ package dev.warren.messaging;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.rabbitmq.client.Address;
+import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
+import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -26,6 +28,7 @@ import dev.warren.messaging.runtime.RunningService;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -298,6 +301,20 @@ public final class Messaging implements AutoCloseable {
     /** Returns the service registry, or empty before {@code serve} is called. */
     public Optional<Registry> registry() {
         return engine.started().map(RunningService::registry);
+    }
+
+    /**
+     * Asks the broker how many messages are ready in a queue, and blocks until it replies.
+     *
+     * @throws IOException if the broker is unavailable, has no such queue, or hides it from this service's user
+     */
+    public long queueLength(String queue) throws IOException {
+        Channel channel = engine.service().links().consuming().channel();
+        try {
+            return channel.messageCount(queue);
+        } finally {
+            Link.abort(channel);
+        }
     }
 
     /** Returns access to the service's dead letters, or empty before {@code serve} is called. */

@@ -53,8 +53,8 @@ final class EventsController {
      *     for all versions, or a wildcard such as {@code order.*}
      * @param subject only events whose subject is this id
      * @param order only events that belong to the order with this id
-     * @param recent how many of the latest events to send first, 0 to 1,000. They come from about the last 2,000 events
-     *     of the journal. If it is not 0, the control event {@code live} follows them. Ignored with
+     * @param recent how many of the latest events to send first, 0 to 1,000. They come from the memory of the
+     *     instance. If it is not 0, the control event {@code live} follows them. Ignored with
      *     {@code Last-Event-ID}
      * @param lastEventId the id of the last event that the client received
      */

@@ -1,11 +1,9 @@
 package dev.warren.orders.page;
 
-import com.rabbitmq.client.Channel;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Registry;
 import dev.warren.messaging.registry.RegistryEvent;
@@ -75,19 +73,10 @@ class ServiceStatusController {
     Backlog backlog(String name) {
         String queue = Missing.of(find(name)).queue();
         try {
-            return new Backlog(queue == null ? null : messagesIn(queue));
+            return new Backlog(queue == null ? null : messaging.queueLength(queue));
         } catch (IOException e) {
             log.debug("The broker did not report the length of queue {}", queue, e);
             return new Backlog(null);
-        }
-    }
-
-    private long messagesIn(String queue) throws IOException {
-        Channel channel = messaging.engine().service().links().consuming().channel();
-        try {
-            return channel.messageCount(queue);
-        } finally {
-            Link.abort(channel);
         }
     }
 

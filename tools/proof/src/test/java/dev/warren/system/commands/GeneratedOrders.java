@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,18 +53,12 @@ final class GeneratedOrders {
     List<String> generate(int count) throws IOException {
         var users = new ArrayList<String>();
         for (int i = 0; i < count; i++) {
-            users.add(shop.post("/users", Orders.user("Ada", "ada@example.org", "1000.00"))
-                    .expect(201)
-                    .get("id")
-                    .asText());
+            users.add(register());
         }
         paused("payment-service", () -> {
             paused("user-service", () -> {
                 for (int i = 0; i < count; i++) {
-                    Kind kind = KINDS.get(i % KINDS.size());
-                    var order = Orders.order(users.get(i), "book", 1, kind.price(), kind.method());
-                    orders.add(new Placed(
-                            shop.post("/orders", order).expect(202).get("id").asText(), users.get(i)));
+                    place(users.get(i), KINDS.get(i % KINDS.size()));
                 }
                 actWhileWaiting();
             });
@@ -75,6 +70,7 @@ final class GeneratedOrders {
             applyToSome(action, 2);
         }
         applyToSome(Action.RESEND_REQUEST, 2);
+        cancelDuringAFullRefund();
         awaitSettled();
         return orders.stream().map(Placed::id).toList();
     }
@@ -82,6 +78,33 @@ final class GeneratedOrders {
     /** Returns the actions that the shop accepted for at least one order. */
     Set<Action> accepted() {
         return accepted;
+    }
+
+    /** The provider's outage keeps the refund pending while the order is cancelled. */
+    private void cancelDuringAFullRefund() throws IOException {
+        Placed order = place(register(), KINDS.getFirst());
+        awaitSettled();
+        shop.put("/simulated-provider", Map.of("outage", true)).expect(200);
+        try {
+            assertThat(postToFirst("/payments", order, "refunds", Map.of())).isTrue();
+            assertThat(apply(Action.CANCEL, order)).isTrue();
+        } finally {
+            shop.put("/simulated-provider", Map.of()).expect(200);
+        }
+    }
+
+    private String register() throws IOException {
+        return shop.post("/users", Orders.user("Ada", "ada@example.org", "1000.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+    }
+
+    private Placed place(String user, Kind kind) throws IOException {
+        var body = Orders.order(user, "book", 1, kind.price(), kind.method());
+        var order = new Placed(shop.post("/orders", body).expect(202).get("id").asText(), user);
+        orders.add(order);
+        return order;
     }
 
     private void actWhileWaiting() throws IOException {

@@ -52,6 +52,7 @@ final class UnwellInstance implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
+        registry.leave();
         registry.close();
         links.consuming().close();
         links.publishing().close();
