@@ -1,5 +1,7 @@
 package dev.warren.payments;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.warren.events.Catalogue;
 import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
@@ -8,11 +10,22 @@ import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.topology.Definitions;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class FixturesIT extends FixtureTest {
 
     FixturesIT() {
         super(new PaymentStage());
+    }
+
+    @Test
+    void a_recording_from_stripe_is_refused_in_plain_words() {
+        var events = Flow.named("confirmed").events().stream()
+                .map(it -> FlowEvent.parse(it.toString().replace("sim_", "pi_")))
+                .toList();
+
+        assertThatThrownBy(() -> new PaymentStage().arrange(new Flow("stripe", events)))
+                .hasMessageContainingAll("payment.captured.v1", "real payment provider", "--service");
     }
 
     /** Makes the simulated provider decide as recorded, and repeats an operator's refunds. */

@@ -75,6 +75,13 @@ class AccessIT {
                                     .andSupport()
                                     .socket("GET /page/api/stages")
                                     .andSupport()
+                                    .socket("GET /page/api/totals?since=0")
+                                    .andSupport()
+                                    .operators("GET /page/api/paused", null)
+                                    .andSupport()
+                                    .operators("GET /page/api/missing", null)
+                                    .operators("GET /page/api/missing/{name}/backlog", null)
+                                    .operators("DELETE /page/api/missing/{name}", "")
                                     .operators("GET /page/api/consumers", null)
                                     .andSupport()
                                     .ownList("GET /page/api/orders")
@@ -120,6 +127,18 @@ class AccessIT {
                                     .violations(service.routes()))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void the_totals_of_a_customer_count_only_their_own_orders() {
+        String customer = UUID.randomUUID().toString();
+        place(customer);
+        place(UUID.randomUUID().toString());
+
+        var totals = service.client()
+                .get("/page/api/totals?since=0", "Authorization", "Bearer " + TestTokens.customer(customer));
+
+        assertThat(totals.json(200).get("PLACED").asInt()).isEqualTo(1);
     }
 
     @Test
