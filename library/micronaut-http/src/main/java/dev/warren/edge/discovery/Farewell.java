@@ -12,6 +12,7 @@ import io.micronaut.runtime.graceful.GracefulShutdownConfiguration;
 import io.micronaut.runtime.graceful.GracefulShutdownListener;
 import io.micronaut.runtime.graceful.GracefulShutdownManager;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,12 +31,23 @@ final class Farewell implements ApplicationEventListener<ShutdownEvent>, Ordered
 
     private static final Logger log = LoggerFactory.getLogger(Farewell.class);
 
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(1500);
+
+    /** At most a quarter of the grace period is spent before the server begins to close. */
+    private static final int DRAIN_DIVISOR = 4;
+
     private final BeanContext beans;
+    private final ForwardedRequests forwarded;
     private final GracefulShutdownManager parts;
     private final GracefulShutdownConfiguration settings;
 
-    Farewell(BeanContext beans, GracefulShutdownManager parts, GracefulShutdownConfiguration settings) {
+    Farewell(
+            BeanContext beans,
+            ForwardedRequests forwarded,
+            GracefulShutdownManager parts,
+            GracefulShutdownConfiguration settings) {
         this.beans = beans;
+        this.forwarded = forwarded;
         this.parts = parts;
         this.settings = settings;
     }
@@ -44,9 +56,9 @@ final class Farewell implements ApplicationEventListener<ShutdownEvent>, Ordered
     public void onApplicationEvent(ShutdownEvent event) {
         try {
             leave();
-            parts.shutdownGracefully()
-                    .toCompletableFuture()
-                    .get(settings.getGracePeriod().toMillis(), TimeUnit.MILLISECONDS);
+            long deadline = System.nanoTime() + settings.getGracePeriod().toNanos();
+            forwarded.drain(QUIET_PERIOD, settings.getGracePeriod().dividedBy(DRAIN_DIVISOR));
+            parts.shutdownGracefully().toCompletableFuture().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {

@@ -1,5 +1,6 @@
 package dev.warren.edge.gateway;
 
+import dev.warren.edge.discovery.ForwardedRequests;
 import dev.warren.edge.gateway.Targets.Target;
 import dev.warren.edge.security.Cors;
 import io.micronaut.core.order.Ordered;
@@ -26,12 +27,14 @@ final class GatewayFilter implements Ordered {
     private final Targets targets;
     private final Gateway gateway;
     private final Cors cors;
+    private final ForwardedRequests forwarded;
 
-    GatewayFilter(Router router, Targets targets, Gateway gateway, Cors cors) {
+    GatewayFilter(Router router, Targets targets, Gateway gateway, Cors cors, ForwardedRequests forwarded) {
         this.router = router;
         this.targets = targets;
         this.gateway = gateway;
         this.cors = cors;
+        this.forwarded = forwarded;
     }
 
     /**
@@ -42,6 +45,9 @@ final class GatewayFilter implements Ordered {
     @RequestFilter
     @Nullable
     CompletionStage<@Nullable MutableHttpResponse<?>> pass(HttpRequest<?> request) {
+        if (request.getHeaders().contains(Via.HEADER) && Via.passedOn(request.getHeaders())) {
+            forwarded.arrived();
+        }
         // The response of a tunnel passes no filter.
         Tunnel.of(request).ifPresent(tunnel -> tunnel.tell(cors.responseHeaders(request)));
         return target(request)
