@@ -119,8 +119,10 @@ class PageIT {
         String handlers = "/services/payment-service/page/api/console/handlers/";
         door.post(handlers + "pause", pause).expect(200);
         String order;
-        try {
-            await().until(() -> door.read("/page/api/paused").toString().contains("payment-service"));
+        try (var broker = system.broker().administrator().newConnection();
+                var channel = broker.createChannel()) {
+            // A service stops consuming shortly after it is paused.
+            await().until(() -> channel.consumerCount("payment-service.events") == 0);
             order = place(user, "pm_card_visa");
             visit.open("#/orders/" + order);
             visit.sees("order-state", "An operator has paused payment-service");
