@@ -65,7 +65,11 @@ class FixturesIT extends FixtureTest {
                         case "REFUSED_BY_MAIL_SERVER" ->
                             address(flow.user(), "user.updated.v1", sequence, UNUSABLE_ADDRESS);
                         case "ERASED_USER" ->
-                            told(flow.user(), "user.erased.v1", sequence, "{\"userId\":\"%s\"}".formatted(flow.user()));
+                            userEvent(
+                                    flow.user(),
+                                    "user.erased.v1",
+                                    sequence,
+                                    "{\"userId\":\"%s\"}".formatted(flow.user()));
                         default -> null;
                     });
             if (cause.isEmpty() || contact.isEmpty()) {
@@ -109,11 +113,11 @@ class FixturesIT extends FixtureTest {
         }
 
         private static FlowEvent address(String user, String type, int sequence, String email) {
-            return told(user, type, sequence, """
+            return userEvent(user, type, sequence, """
                     {"userId":"%s","name":"Ada","email":"%s"}""".formatted(user, email));
         }
 
-        private static FlowEvent told(String user, String type, int sequence, String data) {
+        private static FlowEvent userEvent(String user, String type, int sequence, String data) {
             return FlowEvent.parse("""
                     {"specversion":"1.0","id":"%s","source":"/user-service","type":"%s","subject":"%s","time":"2026-05-04T08:00:00.000Z",
                     "datacontenttype":"application/json","dataschema":"urn:warren:schema:%2$s","sequence":"%s","data":%s}""".formatted(UUID.randomUUID(), type, user, sequence, data));
