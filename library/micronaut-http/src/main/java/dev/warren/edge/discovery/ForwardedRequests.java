@@ -1,19 +1,17 @@
 package dev.warren.edge.discovery;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Tracks the requests that other gateways forward to this instance. A busy gateway learns late of a deregistration, and
  * cannot retry a POST whose connection closes, so a shutdown first lets these requests cease. Thread-safe.
  */
 @Singleton
-@API(status = INTERNAL)
+@ApiStatus.Internal
 public final class ForwardedRequests {
 
     /** An instance that has received none for so long shuts down at once. */
