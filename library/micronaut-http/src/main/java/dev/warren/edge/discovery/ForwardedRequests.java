@@ -1,18 +1,20 @@
 package dev.warren.edge.discovery;
 
+import io.micronaut.context.annotation.Secondary;
+import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Tracks the requests that other gateways forward to this instance. A busy gateway learns late of a deregistration, and
  * cannot retry a POST whose connection closes, so a shutdown first lets these requests cease. Thread-safe.
  */
 @Singleton
-@ApiStatus.Internal
-public final class ForwardedRequests {
+@Secondary
+@Named("forwarded-requests")
+final class ForwardedRequests implements Runnable {
 
     /** An instance that has received none for so long shuts down at once. */
     private static final Duration RECENT = Duration.ofSeconds(5);
@@ -23,8 +25,9 @@ public final class ForwardedRequests {
 
     ForwardedRequests() {}
 
-    /** Records that one has arrived. Never blocks. */
-    public void arrived() {
+    /** Records that one has arrived, for the gateway's filter in another package. Never blocks. */
+    @Override
+    public void run() {
         lastAt = System.nanoTime();
         if (isDraining) {
             arrivals.release();

@@ -1,6 +1,5 @@
 package dev.warren.edge.gateway;
 
-import dev.warren.edge.discovery.ForwardedRequests;
 import dev.warren.edge.gateway.Targets.Target;
 import dev.warren.edge.security.Cors;
 import io.micronaut.core.order.Ordered;
@@ -12,6 +11,7 @@ import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.http.filter.ServerFilterPhase;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.Router;
+import jakarta.inject.Named;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +27,19 @@ final class GatewayFilter implements Ordered {
     private final Targets targets;
     private final Gateway gateway;
     private final Cors cors;
-    private final ForwardedRequests forwarded;
+    private final Runnable recordForwarded;
 
-    GatewayFilter(Router router, Targets targets, Gateway gateway, Cors cors, ForwardedRequests forwarded) {
+    GatewayFilter(
+            Router router,
+            Targets targets,
+            Gateway gateway,
+            Cors cors,
+            @Named("forwarded-requests") Runnable recordForwarded) {
         this.router = router;
         this.targets = targets;
         this.gateway = gateway;
         this.cors = cors;
-        this.forwarded = forwarded;
+        this.recordForwarded = recordForwarded;
     }
 
     /**
@@ -46,7 +51,7 @@ final class GatewayFilter implements Ordered {
     @Nullable
     CompletionStage<@Nullable MutableHttpResponse<?>> pass(HttpRequest<?> request) {
         if (request.getHeaders().contains(Via.HEADER) && Via.passedOn(request.getHeaders())) {
-            forwarded.arrived();
+            recordForwarded.run();
         }
         // The response of a tunnel passes no filter.
         Tunnel.of(request).ifPresent(tunnel -> tunnel.tell(cors.responseHeaders(request)));
