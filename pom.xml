@@ -1094,6 +1094,7 @@
                 <module>tools/released</module>
                 <module>tools/spring-versions</module>
                 <module>tools/languages</module>
+                <module>tools/micronaut-stacks</module>
             </modules>
         </profile>
         <profile>

@@ -72,8 +72,11 @@ final class Description {
 
     List<Class<?>> aboutErased = List.of();
 
-    ObjectMapper json = Jackson2Codec.defaultMapper();
-    EventCodec codec = new JacksonCodec(new Jackson2Codec(json));
+    private final Jackson2Codec defaultCodec = Jackson2Codec.byDefault();
+    ObjectMapper json = defaultCodec.mapper();
+    EventCodec codec = new JacksonCodec(defaultCodec);
+
+    Runnable beforeAwaitIdle = () -> {};
 
     Formats requestFormats = new Formats(new JavaTimeModule());
 
@@ -127,15 +130,25 @@ final class Description {
         }
         for (Class<?> event : consumed) {
             boolean isForeign = routes.hasSource(definition(event).name());
-            EventClassCheck.consumed(checked, event, genericTypes.getOrDefault(event, event), isForeign);
+            Type type = genericTypes.getOrDefault(event, event);
+            if (!checked.usesFramework(type, isForeign)) {
+                EventClassCheck.consumed(checked, event, type, isForeign);
+            }
         }
-        published.forEach(it -> EventClassCheck.requireContent(checked, it));
+        var written = published.stream()
+                .filter(it -> !checked.usesFramework(it, routing.destinations.containsKey(it)))
+                .toList();
+        written.forEach(it -> EventClassCheck.requireContent(checked, it));
         routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
-        published.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
+        written.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
     }
 
     Contract<Object> contract() {
-        return givenContract != null ? givenContract : events().contract(names(published.stream()), privacy());
+        if (givenContract != null) {
+            return givenContract;
+        }
+        var writer = new EventWriter(codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders);
+        return events().contract(names(published.stream()), writer, privacy());
     }
 
     /** Only a hand-written contract can convert an event to one of its older versions. */

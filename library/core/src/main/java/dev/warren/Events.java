@@ -5,6 +5,7 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageBody;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -16,12 +17,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The event types of one service: their names, and their conversion to JSON and back. */
 final class Events {
+    private static final Logger log = LoggerFactory.getLogger(Events.class);
 
     /** Converts an old version of an event to a newer one. */
     record Upcast(Class<?> to, UnaryOperator<Object> convert) {}
@@ -33,6 +38,7 @@ final class Events {
     private final Map<String, EventDefinition> byName = new LinkedHashMap<>();
     private final Map<String, URI> schemas = new HashMap<>();
     private final Map<String, String> aliases = new HashMap<>();
+    private final Set<Class<?>> receivedFromMicronaut = ConcurrentHashMap.newKeySet();
 
     Events(
             EventCodec codec,
@@ -79,13 +85,17 @@ final class Events {
         return event;
     }
 
-    Contract<Object> contract(Set<String> published, Privacy privacy) {
+    EventDefinition definition(String name) {
+        return Objects.requireNonNull(byName.get(name), "The event type has no class");
+    }
+
+    Contract<Object> contract(Set<String> published, EventWriter writer, Privacy privacy) {
         return new Contract<>(
                 published,
                 event -> name(event, published),
                 schemas::get,
                 new Reader(),
-                (name, event) -> write(event),
+                writer,
                 event -> definition(event.getClass()).subjectId(event),
                 event -> Optional.empty(),
                 privacy,
@@ -119,8 +129,7 @@ final class Events {
     }
 
     private Object read(String name, byte[] body, @Nullable ForeignMessage foreign) {
-        Class<?> type = Objects.requireNonNull(byName.get(name), "The event type has no class")
-                .type();
+        Class<?> type = definition(name).type();
         Object event = deserialize(name, body, foreign, type);
         for (var upcast = upcasts.get(type); upcast != null; upcast = upcasts.get(upcast.to())) {
             event = Objects.requireNonNull(upcast.convert().apply(event), "An upcast returned null");
@@ -134,6 +143,12 @@ final class Events {
             if (codec instanceof JacksonCodec(CheckedCodec checked)) {
                 Type generic = genericTypes.getOrDefault(type, type);
                 event = foreign == null ? checked.read(body, generic) : checked.read(foreign, generic);
+                if (foreign != null
+                        && foreign.mapper() == MessageBody.Mapper.MICRONAUT
+                        && receivedFromMicronaut.add(type)
+                        && !checked.usesFramework(generic, true)) {
+                    warnOfOtherMapper(type);
+                }
             } else {
                 event = codec.read(body, type);
             }
@@ -151,19 +166,17 @@ final class Events {
         }
     }
 
-    private byte[] write(Object event) {
-        try {
-            return codec.write(event);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "%s cannot be written as JSON: %s"
-                            .formatted(event.getClass().getName(), reason(e)),
-                    e);
-        }
+    /** Only warns, because the two mappers agree on most classes. */
+    private static void warnOfOtherMapper(Class<?> type) {
+        log.warn(
+                "{} was written by the publisher's Micronaut JsonMapper, but is read with another mapper. Values may"
+                        + " differ: Serde writes a Duration in nanoseconds, and leaves out empty lists. Read it with"
+                        + " the same library, or set warren.json=default in the publisher",
+                type.getName());
     }
 
     /** Jackson's full message quotes the body, which may be personal. */
-    private static @Nullable String reason(IOException e) {
+    static @Nullable String reason(IOException e) {
         return e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
     }
 }

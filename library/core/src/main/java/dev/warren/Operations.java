@@ -2,9 +2,12 @@ package dev.warren;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Contract;
 import dev.warren.messaging.consume.ServicePauses;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.handlers.HandlerDefinition;
@@ -79,14 +82,16 @@ public final class Operations {
         return (properties, body) -> {
             boolean isReceived =
                     PlainMessages.isIdentified(properties) || !contract.types().contains(properties.getType());
-            Object event = isReceived
-                    ? messages.read(properties, body).event()
-                    : contract.read()
-                            .apply(
-                                    properties.getType(),
-                                    Encodings.asJson(properties, body).orElse(body));
+            Object event =
+                    isReceived ? messages.read(properties, body).event() : readPublished(contract, properties, body);
             return events.definition(event.getClass()).subject().apply(event);
         };
+    }
+
+    private static Object readPublished(Contract<?> contract, BasicProperties properties, byte[] body) {
+        byte[] json = Encodings.asJson(properties, body).orElse(body);
+        return ForeignMessage.read(
+                contract.read(), properties.getType(), json, ForeignMessage.ifMarked(properties, json));
     }
 
     public Search search() {

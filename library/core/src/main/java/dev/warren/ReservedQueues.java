@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The existing queues that handlers have named with {@link HandlerBuilder#queues}. */
 final class ReservedQueues {
@@ -54,7 +53,7 @@ final class ReservedQueues {
      *
      * @param upcast the old versions of events
      */
-    List<Routes.Source> sources(Events events, Set<Class<?>> upcast, List<Routes.Source> declared) {
+    List<Routes.Source> sources(Events events, Set<Class<?>> upcast, List<Routes.Source> declared, TypeNames names) {
         var sources = new ArrayList<Routes.Source>();
         handlers.forEach((queue, handler) -> {
             var types = handler.stream().map(HandlerDefinition::type).toList();
@@ -74,18 +73,12 @@ final class ReservedQueues {
             var byDefault = current.size() == 1 ? current : List.<EventDefinition>of();
             all.stream()
                     .filter(it -> !refined.contains(it.name()) && !byDefault.contains(it))
-                    .forEach(event -> selectors(event).forEach(it -> sources.add(source(event, queue, it))));
+                    .forEach(event -> names.selectors(event).forEach(it -> sources.add(source(event, queue, it))));
             byDefault.stream()
                     .filter(it -> !refined.contains(it.name()))
                     .forEach(event -> sources.add(source(event, queue, Routes.Selector.ALL)));
         });
         return sources;
-    }
-
-    /** Spring AMQP's converter sends the class name, and Warren the event name. */
-    private static Stream<Routes.Selector> selectors(EventDefinition event) {
-        return Stream.concat(Stream.of(event.type().getName(), event.name()), event.aliases().stream())
-                .map(name -> new Routes.Selector(name, null, Map.of()));
     }
 
     private static Routes.Source source(EventDefinition event, String queue, Routes.Selector selector) {

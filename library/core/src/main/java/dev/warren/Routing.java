@@ -1,6 +1,7 @@
 package dev.warren;
 
 import dev.warren.messaging.Routes;
+import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,8 @@ final class Routing {
     final Map<Class<?>, Routes.Destination> destinations = new HashMap<>();
     final List<SourceBuilder> sources = new ArrayList<>();
     final Map<String, Routes.Temporary> temporaryQueues = new HashMap<>();
+    TypeNames typeNames = TypeNames.NONE;
+    FrameworkHeaders frameworkHeaders = FrameworkHeaders.NONE;
 
     /** The application's queues, whose messages are reported if nothing consumes them. */
     final Set<String> watchedQueues = new HashSet<>();
@@ -32,8 +35,9 @@ final class Routing {
         }
         var all = new ArrayList<Routes.Source>();
         built.forEach(it -> all.add(selective(it, built)));
-        all.addAll(reserved.sources(events, service.upcasts.keySet(), built));
+        all.addAll(reserved.sources(events, service.upcasts.keySet(), built, typeNames));
         requireDistinct(all);
+        all.replaceAll(it -> withoutOtherTypes(it, events));
         var routes = new Routes(publications(events, service.published), all, reserved.byName(temporaryQueues));
         for (EventDefinition event : events.definitions()) {
             var destination = destinations.get(event.type());
@@ -108,6 +112,15 @@ final class Routing {
         }
         var selector = new Routes.Selector(null, binding.routingKey(), Map.of());
         return new Routes.Source(source.type(), source.queue(), binding, selector, source.id());
+    }
+
+    /** A source that has a binding key or a selector gets what the application has asked for. */
+    private Routes.Source withoutOtherTypes(Routes.Source source, Events events) {
+        if (source.binding() != null || !source.selector().equals(Routes.Selector.ALL)) {
+            return source;
+        }
+        var selector = typeNames.allButOthers(events.definition(source.type()));
+        return new Routes.Source(source.type(), source.queue(), source.binding(), selector, source.id());
     }
 
     private static void requireDistinct(List<Routes.Source> sources) {

@@ -328,15 +328,18 @@ public final class Warren implements AutoCloseable {
      * <p>It does not wait for events that are scheduled for later, for {@linkplain HeldEvents held events}, or for
      * handlers that are running in other instances or services.
      *
-     * @throws IllegalStateException if the timeout expires; the message lists what is still pending
+     * @throws IllegalStateException if the timeout expires; the message lists what is still pending, and the last
+     *     failure of a handler
      */
     public void awaitIdle(Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
+        parts.service.beforeAwaitIdle.run();
         awaitBroker(timeout);
         new PendingWork(
                         parts.service.participant(),
                         parts.infrastructure,
-                        engine.service().openDeliveries())
+                        engine.service().openDeliveries(),
+                        engine.service()::lastFailure)
                 .awaitNone(began, timeout);
     }
 

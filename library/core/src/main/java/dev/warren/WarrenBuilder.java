@@ -24,6 +24,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventTypes;
+import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.recurring.Repeat;
@@ -44,6 +45,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -494,6 +496,28 @@ public final class WarrenBuilder {
     @ApiStatus.Internal
     public void watchQueues(List<String> queues) {
         service.routing.watchedQueues.addAll(queues);
+    }
+
+    /**
+     * Makes existing queues and exchanges use a framework's headers.
+     *
+     * @param types the class for each name that a received message may state as its type
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void frameworkHeaders(Map<String, Class<?>> types, FrameworkHeaders sent) {
+        service.routing.typeNames = new TypeNames(Map.copyOf(types));
+        service.routing.frameworkHeaders = sent;
+    }
+
+    /**
+     * Lets a framework fail {@link Warren#awaitIdle} where its result would mislead a test.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public void beforeAwaitIdle(Runnable check) {
+        service.beforeAwaitIdle = check;
     }
 
     /**

@@ -69,10 +69,19 @@ public record Routes(Map<String, Publication> publications, List<Source> sources
      */
     public record Source(String type, String queue, Participant.@Nullable Binding binding, Selector selector, Id id) {}
 
-    /** What a message must state to belong to a source. Null and empty parts match everything. */
-    public record Selector(@Nullable String type, @Nullable String routingKey, Map<String, String> headers) {
+    /**
+     * What a message must state to belong to a source. Null and empty parts match everything.
+     *
+     * @param otherTypes the type names that it must not state
+     */
+    public record Selector(
+            @Nullable String type, @Nullable String routingKey, Map<String, String> headers, Set<String> otherTypes) {
 
         public static final Selector ALL = new Selector(null, null, Map.of());
+
+        public Selector(@Nullable String type, @Nullable String routingKey, Map<String, String> headers) {
+            this(type, routingKey, headers, Set.of());
+        }
     }
 
     /** Where a plain message has the id by which duplicates are detected. */

@@ -2,8 +2,12 @@ package dev.warren.recording;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.Contract;
+import dev.warren.messaging.Routes;
+import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -25,6 +29,7 @@ public final class DisabledService {
 
     private final WarrenBuilder builder;
     private final Contract<Object> contract;
+    private final Routes routes;
     private final Map<String, Boolean> declaredSagas = new HashMap<>();
 
     /** Reports inconsistent listeners, as a real start would. The caller must not use the builder afterwards. */
@@ -34,6 +39,7 @@ public final class DisabledService {
         builder.checkEventClasses();
         this.builder = builder;
         contract = builder.contract();
+        routes = builder.participant().routes();
     }
 
     /** Returns the contract as the application declared it. */
@@ -49,9 +55,17 @@ public final class DisabledService {
     public synchronized Received transmit(Object event) {
         var unused = contract.subject().apply(event);
         // Only a publisher can write an event. This builder is never started, so declaring one more has no effect.
-        var writer = builder.publishes(event.getClass()).contract();
-        String type = writer.type().apply(event);
-        return new Received(type, writer.read().apply(type, writer.write().apply(type, event)));
+        String type = builder.publishes(event.getClass()).contract().type().apply(event);
+        if (routes.hasSource(type)) {
+            // It must be written as its publisher would, for an existing exchange.
+            builder.publishes(event.getClass(), to -> to.exchange(""));
+        }
+        var writer = builder.contract();
+        MessageBody body = ((MessageBody.Writer) writer.write()).body(event);
+        var properties =
+                new BasicProperties.Builder().headers(body.mapper().headers()).build();
+        var marked = ForeignMessage.ifMarked(properties, body.json());
+        return new Received(type, ForeignMessage.read(writer.read(), type, body.json(), marked));
     }
 
     /** Returns whether the service publishes or consumes the event. */

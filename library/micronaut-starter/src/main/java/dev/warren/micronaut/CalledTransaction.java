@@ -35,14 +35,12 @@ record CalledTransaction(BeanContext beans, int isolation) implements MethodInte
         return call.proceed();
     }
 
-    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
     private boolean isCurrent(AnnotationMetadata method, Connection transaction) {
         TransactionOperations<?> manager = beans.getBean(TransactionOperationsRegistry.class)
                 .provideSynchronous(
                         TransactionOperations.class,
                         method.stringValue(Transactional.class).orElse(null));
-        return manager.findTransactionStatus()
-                .filter(status -> status.getConnection() == transaction)
-                .isPresent();
+        var transactions = beans.getBean(ManagedTransactions.class);
+        return transactions.isManager(manager) && transactions.runsOn(transaction);
     }
 }

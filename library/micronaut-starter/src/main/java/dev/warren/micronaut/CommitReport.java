@@ -12,13 +12,17 @@ record CommitReport(ReportedTransaction transaction) implements TransactionSynch
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     /** Registers the callbacks, once for each transaction. Where that is not possible, Warren polls the outbox. */
-    static void register(TransactionStatus<Connection> status, Warren warren) {
-        warren.reportCommit(status.getConnection()).ifPresent(transaction -> {
+    static void register(ManagedTransactions transactions, Connection connection, Warren warren) {
+        TransactionStatus<?> status = transactions.status().orElseThrow();
+        warren.reportCommit(connection).ifPresent(transaction -> {
             if (isInCallback()) {
                 transaction.close();
             } else {
                 status.registerSynchronization(new CommitReport(transaction));
-                status.registerSynchronization(new LastCallback(transaction));
+                // JPA flushes after the last callback, and can then still roll back.
+                if (!transactions.defersWrites()) {
+                    status.registerSynchronization(new LastCallback(transaction));
+                }
             }
         });
     }

@@ -52,10 +52,10 @@ final class ListenerAdvice implements BeanCreatedEventListener<InterceptorRegist
             return chain.toArray(Interceptor[]::new);
         }
 
-        private static void guard(List<Interceptor<?, ?>> chain) {
+        private void guard(List<Interceptor<?, ?>> chain) {
             MethodInterceptor<Object, Object> rethrow = call -> unchecked(() -> AdvisedCalls.rethrow(call::proceed));
-            MethodInterceptor<Object, Object> isolate =
-                    call -> unchecked(() -> AdvisedCalls.isolate(call::proceed, () -> () -> {}));
+            MethodInterceptor<Object, Object> isolate = call -> unchecked(
+                    () -> AdvisedCalls.isolate(call::proceed, () -> beans.getBean(ManagedTransactions.class)::clear));
             chain.add(chain.size() - (chain.getLast() instanceof TransactionalInterceptor ? 1 : 0), rethrow);
             chain.add(isolate);
         }

@@ -61,12 +61,23 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
         return found.stream().map(it -> listener(it.bean(), it.method())).toList();
     }
 
+    /** Returns the classes of the beans that have listeners. */
+    List<Class<?>> beanTypes() {
+        return found.stream().<Class<?>>map(it -> it.bean().getBeanType()).toList();
+    }
+
     @SuppressWarnings("unchecked") // Micronaut reports each method with the bean that has it
     private Listener listener(BeanDefinition<?> bean, ExecutableMethod<?, ?> method) {
         String name = nameOf(bean) + "." + method.getMethodName();
         try {
             var options = options(method.synthesize(WarrenListener.class));
             checkAnnotations(method, options);
+            if (!bean.isSingleton() && bean.getScopeName().isEmpty()) {
+                log.warn(
+                        "The class of {} has no scope, so each event gets a new instance. Add @Singleton, which"
+                                + " @RabbitListener implies, or @Prototype",
+                        name);
+            }
             return new Listener(
                     name,
                     new ListenerParameters(context.getConversionService(), name, bean, method).signature(),
@@ -123,6 +134,10 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
     }
 
     private ListenerTransaction transaction(String name, ExecutableMethod<?, ?> method, ListenerAttributes options) {
+        if (!context.containsBean(DataSource.class)) {
+            return USUAL;
+        }
+        var transactions = context.getBean(ManagedTransactions.class);
         if (!method.hasStereotype(Transactional.class)) {
             List<Class<?>> kept = List.of(method.classValues(JAKARTA, "dontRollbackOn"));
             return new ListenerTransaction(
@@ -130,13 +145,9 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     Connection.TRANSACTION_NONE,
                     false,
                     failure -> kept.stream().anyMatch(it -> it.isInstance(failure)),
-                    () -> {},
+                    transactions::flush,
                     failure -> Signal.RETRY);
         }
-        if (!context.containsBean(DataSource.class)) {
-            return USUAL;
-        }
-        var transactions = context.getBean(ManagedTransactions.class);
         String manager = method.stringValue(Transactional.class).orElse("");
         if (!manager.isEmpty() && !transactions.isManager(managerNamed(manager))) {
             if (hasQueues(options)) {
@@ -146,7 +157,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
                     "{} uses the transaction manager of another database. Its changes there are committed before the"
                             + " event is marked as handled, so they can be repeated",
                     name);
-            return USUAL;
+            return ListenerTransaction.usual(transactions::flush);
         }
         return transactions.forListener(TransactionUtil.getTransactionDefinition(name, method));
     }

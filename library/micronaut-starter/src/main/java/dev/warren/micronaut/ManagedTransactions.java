@@ -6,6 +6,7 @@ import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.handlers.CalledMethods;
 import dev.warren.messaging.handlers.ListenerTransaction;
 import dev.warren.messaging.handlers.ListenerTransaction.Signal;
+import io.micronaut.context.BeanContext;
 import io.micronaut.transaction.TransactionDefinition;
 import io.micronaut.transaction.TransactionDefinition.Isolation;
 import io.micronaut.transaction.TransactionOperations;
@@ -19,20 +20,43 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Joins and starts Micronaut's JDBC transactions on the primary data source. Thread-safe. */
+/** Joins and starts Micronaut's JDBC or JPA transactions on the primary data source. Thread-safe. */
 @Singleton
 final class ManagedTransactions {
 
-    private final TransactionOperations<Connection> manager;
+    private final TransactionOperations<?> manager;
+    private final TransactionResource resource;
 
-    ManagedTransactions(TransactionOperations<Connection> manager) {
-        this.manager = manager;
+    ManagedTransactions(BeanContext beans) {
+        var chosen = TransactionManagers.find(beans);
+        manager = chosen.manager();
+        resource = chosen.resource();
     }
 
     /** Returns the status of the caller's transaction, if there is one. */
-    @SuppressWarnings("unchecked") // the manager is for JDBC connections
-    Optional<TransactionStatus<Connection>> status() {
-        return manager.findTransactionStatus().map(status -> (TransactionStatus<Connection>) status);
+    Optional<TransactionStatus<?>> status() {
+        return manager.findTransactionStatus().map(status -> (TransactionStatus<?>) status);
+    }
+
+    boolean defersWrites() {
+        return resource.defersWrites();
+    }
+
+    /** Writes what JPA has deferred in the caller's transaction. */
+    void flush() {
+        status().ifPresent(resource::flush);
+    }
+
+    /** Makes JPA forget the entities of the caller's transaction. */
+    void clear() {
+        status().ifPresent(resource::clear);
+    }
+
+    /** Returns whether the caller's transaction runs on this connection. */
+    @SuppressWarnings("ReferenceEquality") // a pool's proxies need not implement equals
+    boolean runsOn(Connection connection) {
+        return status().filter(status -> resource.connection(status) == connection)
+                .isPresent();
     }
 
     /** Runs the work in the caller's transaction. */
@@ -51,18 +75,17 @@ final class ManagedTransactions {
         if (status == null
                 || status.isCompleted()
                 || status.getConnection() != manager.getConnection()
-                || manager.getConnection().getAutoCommit()) {
+                || !resource.isActive(status)) {
             throw new IllegalStateException("""
                     Cannot %s: there is no active transaction on the primary data source. Call WarrenTemplate \
                     from a @Transactional method, and not from a @TransactionalEventListener""".formatted(task));
         }
-        if (status.getTransactionDefinition().isReadOnly().orElse(false)
-                && manager.getConnection().isReadOnly()) {
+        if (resource.isReadOnly(status)) {
             throw new IllegalStateException(
                     "Cannot %s: the transaction is read-only. Remove readOnly from the outermost @Transactional"
                             .formatted(task));
         }
-        return manager.getConnection();
+        return resource.connection(status);
     }
 
     /** Runs the handling of events in a new transaction, and throws unless that commits. */
@@ -85,7 +108,7 @@ final class ManagedTransactions {
                 own.isolation().map(Isolation::getCode).orElse(Connection.TRANSACTION_NONE),
                 declared.isReadOnly().orElse(false),
                 failure -> declared.getDontRollbackOn().stream().anyMatch(it -> it.isInstance(failure)),
-                () -> {},
+                this::flush,
                 failure -> Signal.RETRY);
     }
 
@@ -115,14 +138,18 @@ final class ManagedTransactions {
 
     private void handle(TransactionDefinition definition, Sql.Work<?> events) {
         manager.execute(definition, status -> {
-            events.in(status.getConnection());
-            // Micronaut would roll back and return normally, and the event would be acknowledged.
-            if (status.isRollbackOnly()) {
-                throw CalledMethods.rollbackOnly();
-            }
-            status.registerSynchronization(new AbortCheck(status));
+            events.in(resource.connection(status));
+            requireNoRollback(resource, status);
+            status.registerSynchronization(new AbortCheck(resource, status));
             return status;
         });
+    }
+
+    /** Micronaut would roll back and return normally, and the event would be acknowledged. */
+    private static void requireNoRollback(TransactionResource resource, TransactionStatus<?> status) {
+        if (resource.isRollbackOnly(status)) {
+            throw CalledMethods.rollbackOnly();
+        }
     }
 
     private static TransactionSystemException failed(String task, SQLException cause) {
@@ -130,7 +157,8 @@ final class ManagedTransactions {
     }
 
     /** Runs after the application's before-commit callbacks, which may catch an SQL error as a listener may. */
-    private record AbortCheck(TransactionStatus<Connection> status) implements TransactionSynchronization {
+    private record AbortCheck(TransactionResource resource, TransactionStatus<?> status)
+            implements TransactionSynchronization {
 
         @Override
         public int getOrder() {
@@ -140,7 +168,8 @@ final class ManagedTransactions {
         @Override
         public void beforeCommit(boolean readOnly) {
             try {
-                TransactionState.requireNotAborted(status.getConnection());
+                TransactionState.requireNotAborted(resource.connection(status));
+                requireNoRollback(resource, status);
             } catch (SQLException e) {
                 throw failed("commit events", e);
             }

@@ -18,15 +18,18 @@ import java.util.concurrent.Future;
 final class OutboxBackend implements Backend {
 
     private final ManagedTransactions transactions;
+    private final TestTransaction testTransaction;
     private final CompletableFuture<Warren> started = new CompletableFuture<>();
 
-    OutboxBackend(ManagedTransactions transactions) {
+    OutboxBackend(ManagedTransactions transactions, TestTransaction testTransaction) {
         this.transactions = transactions;
+        this.testTransaction = testTransaction;
     }
 
     @Override
     public void start(WarrenBuilder service) throws InterruptedException {
         try {
+            service.beforeAwaitIdle(testTransaction::requireNothingUnsent);
             started.complete(service.transactions(transactions::handle).start());
         } finally {
             // After a failed start, this releases the threads that still wait.
@@ -77,7 +80,8 @@ final class OutboxBackend implements Backend {
     /** Runs work that publishes events in the caller's transaction, and reports the commit to Warren. */
     private <T> T joinAndReport(String task, Sql.Work<T> work) {
         return transactions.join(task, transaction -> {
-            CommitReport.register(transactions.status().orElseThrow(), warren());
+            CommitReport.register(transactions, transaction, warren());
+            testTransaction.published();
             return work.in(transaction);
         });
     }

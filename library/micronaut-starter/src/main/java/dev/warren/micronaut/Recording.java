@@ -3,7 +3,6 @@ package dev.warren.micronaut;
 import dev.warren.recording.TransactionalTable;
 import io.micronaut.transaction.TransactionStatus;
 import io.micronaut.transaction.support.TransactionSynchronization;
-import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -14,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param current returns the caller's transaction
  */
-record Recording(Supplier<Optional<TransactionStatus<Connection>>> current)
+record Recording(Supplier<Optional<TransactionStatus<?>>> current)
         implements TransactionalTable.Framework<Recording.Change> {
 
     static final class Change implements TransactionSynchronization {
         private final Runnable rolledBack;
 
-        /** The connection of the open transaction that made the change, or null once it is committed. */
-        private volatile @Nullable Connection owner;
+        /** The connection or session of the open transaction that made the change, or null once it is committed. */
+        private volatile @Nullable Object owner;
 
         private Change(Runnable rolledBack) {
             this.rolledBack = rolledBack;
@@ -60,12 +59,12 @@ record Recording(Supplier<Optional<TransactionStatus<Connection>>> current)
     @Override
     public Predicate<Change> visibleToCaller() {
         // A service that fails inside a transactional test only marks the test's transaction for rollback.
-        Connection own = current.get()
+        Object own = current.get()
                 .filter(transaction -> !transaction.isRollbackOnly())
                 .map(TransactionStatus::getConnection)
                 .orElse(null);
         return change -> {
-            Connection owner = change.owner;
+            Object owner = change.owner;
             return owner == null || owner == own;
         };
     }

@@ -13,7 +13,6 @@ import io.micronaut.context.BeanContext;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.transaction.TransactionStatus;
 import jakarta.inject.Singleton;
-import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ final class RecordingBackend implements Backend {
         return new TransactionalTable<>(new Recording(this::transaction));
     }
 
-    private Optional<TransactionStatus<Connection>> transaction() {
+    private Optional<TransactionStatus<?>> transaction() {
         return transactions == null ? Optional.empty() : transactions.status();
     }
 

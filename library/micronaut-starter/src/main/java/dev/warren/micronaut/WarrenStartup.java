@@ -42,7 +42,14 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
     public void onApplicationEvent(StartupEvent event) {
         boolean enabled = isEnabled();
         try {
+            var listening = context.getBean(ListenerMethods.class).beanTypes();
+            new UnseenListeners(ApplicationClasses.of(context), listening).refuse();
             var service = describe(enabled, enabled);
+            var rabbit = new RabbitBeans(context, service.participant().routes());
+            rabbit.warnOfSerializers();
+            if (enabled) {
+                rabbit.declareTopology();
+            }
             context.getBean(Backend.class).start(service);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -55,6 +62,7 @@ final class WarrenStartup implements ApplicationEventListener<StartupEvent>, Ord
         var service = Warren.service(name(needsName));
         service.listeners(context.getBean(ListenerMethods.class).all());
         applySettings(service);
+        new ApplicationJson(context).applyTo(service);
         if (connects) {
             connect(service);
         }

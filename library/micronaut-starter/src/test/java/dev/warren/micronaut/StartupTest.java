@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rabbitmq.client.Channel;
 import dev.warren.Event;
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.context.annotation.Factory;
+import io.micronaut.context.annotation.Primary;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.messaging.annotation.SendTo;
 import io.micronaut.scheduling.annotation.Async;
+import io.micronaut.transaction.TransactionOperations;
 import io.micronaut.transaction.annotation.Transactional;
 import jakarta.inject.Singleton;
+import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +179,35 @@ class StartupTest {
         void on(Left left) {}
     }
 
+    @Factory
+    @Requires(property = "manager", value = "other")
+    static class OtherManager {
+        @Singleton
+        @Primary
+        @SuppressWarnings("unchecked") // the start must fail before it calls the manager
+        TransactionOperations<StringBuilder> manager() {
+            Class<?>[] types = {TransactionOperations.class};
+            return (TransactionOperations<StringBuilder>) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), types, (proxy, method, arguments) -> method.invoke(this, arguments));
+        }
+    }
+
+    @Test
+    void a_transaction_manager_that_is_not_for_jdbc_or_jpa_is_refused() {
+        var properties = Map.<String, Object>of(
+                "micronaut.application.name",
+                "mistaken",
+                "manager",
+                "other",
+                "datasources.default.url",
+                "jdbc:h2:mem:other");
+
+        try (var application = ApplicationContext.builder(properties).build()) {
+            assertThatThrownBy(application::start)
+                    .hasMessageContaining("Warren does not support the transaction manager");
+        }
+    }
+
     @Test
     void two_listeners_cannot_take_one_class_from_one_queue() {
         var properties = Map.<String, Object>of("listener", "queues", "warren.enabled", "false");
@@ -205,6 +238,7 @@ class StartupTest {
             listener | rate | Invalid @WarrenListener on hasty.on: rateLimit must be a number and a period such as 10/1s but was 10/s
             listener | none | Warren needs a PostgreSQL data source
             warren.enabled | flase | warren.enabled must be true or false but was "flase"
+            warren.json | serde | warren.json must be default or application but was "serde"
             messaging.batch-size | many | messaging.batch-size must be of type int but was many
             messaging.management-uri | http://me:100%@broker | messaging.management-uri must have the form
             micronaut.application.name | '' | micronaut.application.name must be set

@@ -5,14 +5,19 @@ import dev.warren.WarrenBuilder;
 import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.PublishInterceptor;
+import dev.warren.messaging.Routes;
 import dev.warren.messaging.Settings;
 import dev.warren.messaging.broker.ManagementAddress;
 import dev.warren.messaging.encoding.EventSources;
+import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.handlers.ListenerTransaction;
 import io.opentelemetry.api.OpenTelemetry;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -41,7 +46,8 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         var properties = Binder.get(environment);
         var listeners = listeners(transaction);
         builder.listeners(listeners);
-        if (ListenerMethod.findAll(beans).stream().anyMatch(ListenerMethod::hasQueues)) {
+        List<ListenerMethod> methods = ListenerMethod.findAll(beans);
+        if (methods.stream().anyMatch(ListenerMethod::hasQueues)) {
             QueueListenerChecks.checkContainerFactories(beans);
         }
         builder.watchQueues(new QueueBeans(beans).needingConsumers());
@@ -63,7 +69,20 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
                         .bind(setting.name(), bindable(setting))
                         .ifBound(value -> builder.set(setting.name(), value)));
         all(WarrenCustomizer.class).forEach(it -> it.customize(builder));
+        Routes routes = builder.participant().routes();
+        builder.frameworkHeaders(
+                routes.sources().isEmpty() ? Map.of() : typeNames(consumed),
+                json == ApplicationJson.DEFAULT ? FrameworkHeaders.NONE : new TemplateHeaders(beans));
+        var warnings = new MovedListenerWarnings(methods, routes, properties);
+        warnings.warnOfIgnoredSettings();
+        warnings.warnOfLostOrder(new QueueBeans(beans).withSingleActiveConsumer());
         return builder;
+    }
+
+    private Map<String, Class<?>> typeNames(Set<Class<?>> consumed) {
+        var names = new HashMap<>(new DeclaredEvents(beans, environment).byName(consumed));
+        ApplicationConverter.find(beans).ifPresent(it -> names.putAll(it.typeIds()));
+        return names;
     }
 
     private static void warnOfSource(Class<?> event) {

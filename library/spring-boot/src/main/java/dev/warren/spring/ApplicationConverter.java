@@ -6,6 +6,7 @@ import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -66,6 +67,21 @@ final class ApplicationConverter {
         return configurers;
     }
 
+    /** Returns the classes to which the converter maps the ids in {@code __TypeId__}. */
+    Map<String, Class<?>> typeIds() {
+        Object classes = converter == null ? null : fieldIfAny(converter, "classMapper");
+        Object mapper = classes == null && converter != null ? fieldIfAny(converter, "javaTypeMapper") : classes;
+        var ids = new HashMap<String, Class<?>>();
+        if (mapper != null && fieldIfAny(mapper, "idClassMapping") instanceof Map<?, ?> mapping) {
+            mapping.forEach((id, type) -> ids.put((String) id, (Class<?>) type));
+        }
+        return ids;
+    }
+
+    private static @Nullable Object fieldIfAny(Object owner, String name) {
+        return new DirectFieldAccessor(owner).isReadableProperty(name) ? field(owner, name) : null;
+    }
+
     /** Only Spring's own JSON converters are known to give the body to their mapper as it is. */
     private static Optional<CheckedCodec> mapperOf(Object converter) {
         if (converter instanceof CompositeMessageConverter several) {
@@ -109,13 +125,14 @@ final class ApplicationConverter {
     }
 
     /** Only warns, because the consumers may already expect Warren's JSON. */
-    void compareOnce(Object event, byte[] json) {
+    void compareOnce(Object event, byte[] json, boolean isDefaultMapper) {
         if (converter != null && toCompare.remove(event.getClass()) && !writesTheSame(converter, event, json)) {
             log.warn(
                     "{} is sent to an existing exchange in another form than the application's MessageConverter"
-                            + " gives it, so its consumers may misread it. To keep that form, set warren.json=application,"
-                            + " or pass the converter's mapper to json(…) in a WarrenCustomizer",
-                    event.getClass().getName());
+                            + " gives it, so its consumers may misread it. To keep that form, {}pass the"
+                            + " converter's mapper to json(…) in a WarrenCustomizer",
+                    event.getClass().getName(),
+                    isDefaultMapper ? "set warren.json=application, or " : "");
         }
     }
 

@@ -18,15 +18,19 @@ enum ApplicationJson {
     private static final boolean HAS_JACKSON_3 =
             ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ApplicationJson.class.getClassLoader());
 
+    private static final boolean HAS_BOOT_4 = ClassUtils.isPresent(
+            "org.springframework.amqp.support.converter.JacksonJsonMessageConverter",
+            ApplicationJson.class.getClassLoader());
+
     /** @param chosen null if the property is not set */
     static void apply(@Nullable ApplicationJson chosen, WarrenBuilder service, ListableBeanFactory beans) {
-        CheckedCodec own = chosen == APPLICATION ? ofApplication(beans) : ofWarren();
+        CheckedCodec own = chosen == APPLICATION ? ofApplication(beans) : ofWarren(chosen == null && HAS_BOOT_4);
         var converter = chosen == DEFAULT ? Optional.<ApplicationConverter>empty() : ApplicationConverter.find(beans);
         service.checkedCodec(converter.isPresent() ? new ConverterCodec(own, converter.get()) : own);
     }
 
-    private static CheckedCodec ofWarren() {
-        return HAS_JACKSON_3 ? new BothJacksonsCodec() : new Jackson2Codec(Jackson2Codec.defaultMapper());
+    private static CheckedCodec ofWarren(boolean othersUseJackson3) {
+        return HAS_JACKSON_3 ? new BothJacksonsCodec(othersUseJackson3) : Jackson2Codec.byDefault();
     }
 
     /** Prefers Jackson 3, as Spring Boot 4 does if an application has both. */

@@ -3,6 +3,7 @@ package dev.warren.spring;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.EventClass;
+import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
@@ -24,12 +25,20 @@ final class BothJacksonsCodec implements CheckedCodec {
     /** @param reader accepts what the writer writes, which stays the same from release to release */
     private record Choice(CheckedCodec writer, CheckedCodec reader) {}
 
-    private final Jackson2Codec two = new Jackson2Codec(Jackson2Codec.defaultMapper());
+    private final Jackson2Codec two = Jackson2Codec.byDefault();
     private final Supplier<CheckedCodec> twoWithNames =
             lazy(() -> new Jackson2Codec(Jackson2Codec.withParameterNames()));
     private final Supplier<CheckedCodec> three = lazy(Jackson3Codec::byDefault);
     private final Supplier<CheckedCodec> threeLikeTwo = lazy(Jackson3Codec::withEnumNames);
+    private final Supplier<CheckedCodec> threeForOthers = lazy(Jackson3Codec::forOtherPublishers);
     private final Map<Type, Choice> choices = new ConcurrentHashMap<>();
+    private final Map<Type, Boolean> fitsBoth = new ConcurrentHashMap<>();
+    private final boolean othersUseJackson3;
+
+    /** @param othersUseJackson3 whether to read existing queues as Spring AMQP's JSON converter does in Spring Boot 4 */
+    BothJacksonsCodec(boolean othersUseJackson3) {
+        this.othersUseJackson3 = othersUseJackson3;
+    }
 
     private static Supplier<CheckedCodec> lazy(Supplier<CheckedCodec> codec) {
         return SingletonSupplier.of(codec)::obtain;
@@ -85,6 +94,34 @@ final class BothJacksonsCodec implements CheckedCodec {
     @Override
     public byte[] write(Object event) throws IOException {
         return writer(event.getClass()).write(event);
+    }
+
+    @Override
+    public boolean isDefault() {
+        return true;
+    }
+
+    @Override
+    public Object read(ForeignMessage message, Type type) throws IOException {
+        if (!othersUseJackson3
+                || !message.isFromExistingQueue()
+                || message.hasDefaultJson()
+                || !fitsBoth.computeIfAbsent(type, this::fitsBoth)) {
+            return read(message.body(), type);
+        }
+        try {
+            return threeForOthers.get().read(message.body(), type);
+        } catch (IOException writtenWithJackson2) {
+            return read(message.body(), type);
+        }
+    }
+
+    /** Returns false if annotations, or a Kotlin module that only Jackson 2 has, tie the class to one version. */
+    private boolean fitsBoth(Type event) {
+        var shape = new EventClass(event);
+        return shape.annotationsOnlyFor(2).isEmpty()
+                && shape.annotationsOnlyFor(3).isEmpty()
+                && (Jackson3Codec.hasKotlin() || shape.parts().stream().noneMatch(KotlinDetector::isKotlinType));
     }
 
     @Override

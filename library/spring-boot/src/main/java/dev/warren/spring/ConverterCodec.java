@@ -23,33 +23,24 @@ import org.springframework.util.ClassUtils;
 /** Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else. */
 record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements CheckedCodec {
 
+    /**
+     * The converter reads every message, unless Warren's default mapper has written it. The other reader is tried
+     * only if the chosen one fails on a message of Warren, because released versions do not mark their mapper.
+     */
     @Override
     public Object read(ForeignMessage message, Type type) throws IOException {
-        return message.isFromWarren() ? readWithBoth(message, type) : convertOrRead(message, type);
-    }
-
-    /** Another publisher can set the same properties as Warren, and Warren can write with the application's mapper. */
-    private Object readWithBoth(ForeignMessage message, Type type) throws IOException {
-        Object read;
-        try {
-            read = own.read(message, type);
-        } catch (IOException writtenWithAnotherMapper) {
+        if (!message.isFromExistingQueue()) {
+            return own.read(message, type);
+        }
+        if (!message.isFromWarren()) {
             return convertOrRead(message, type);
         }
-        Object converted;
+        boolean isOwn = message.hasDefaultJson();
         try {
-            converted = convertOrRead(message, type);
-        } catch (IOException writtenWithWarrensMapper) {
-            return read;
+            return isOwn ? own.read(message, type) : convertOrRead(message, type);
+        } catch (IOException writtenWithAnotherMapper) {
+            return isOwn ? convertOrRead(message, type) : own.read(message, type);
         }
-        return switch (TwoReadings.compare(read, converted, own)) {
-            case SAME, FIRST_HAS_MORE -> read;
-            case SECOND_HAS_MORE -> converted;
-            case DIFFERENT -> throw new IOException("""
-                    the application's MessageConverter and Warren's mapper read different values, and either may \
-                    match the publisher. Pass the converter's mapper to json(…) in a WarrenCustomizer, or set \
-                    warren.json=default to read with Warren's mapper""");
-        };
     }
 
     private Object convertOrRead(ForeignMessage message, Type type) throws IOException {
@@ -71,7 +62,7 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
             return event;
         } catch (MisnamedFieldException lostByTheConverter) {
             try {
-                return own.read(message, type);
+                return own.read(message.body(), type);
             } catch (IOException alsoUnreadable) {
                 throw lostByTheConverter;
             }
@@ -135,8 +126,13 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
     @Override
     public byte[] write(Object event) throws IOException {
         byte[] json = own.write(event);
-        application.compareOnce(event, json);
+        application.compareOnce(event, json, own.isDefault());
         return json;
+    }
+
+    @Override
+    public boolean isDefault() {
+        return own.isDefault();
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.warren.spring;
 
 import dev.warren.Event;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,26 @@ record DeclaredEvents(ConfigurableListableBeanFactory beans, Environment environ
         return declared.stream()
                 .filter(event -> prefixes.stream().anyMatch(prefix -> hasPrefix(event, prefix)))
                 .toArray(Class<?>[]::new);
+    }
+
+    /** Returns the application's event classes, and those beside its consumed ones, by class name and event name. */
+    Map<String, Class<?>> byName(Set<Class<?>> consumed) {
+        var events = new LinkedHashSet<>(scan());
+        consumed.stream()
+                .filter(events::add)
+                .map(Class::getPackageName)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList()
+                .forEach(within -> events.addAll(scan(within)));
+        events.removeIf(it -> !it.isAnnotationPresent(Event.class));
+        var names = new HashMap<String, Class<?>>();
+        // Two classes with one event name are the same event, for example the publisher's and the consumer's.
+        events.forEach(
+                it -> names.merge(ListenerMethod.nameOf(it), it, (one, other) -> consumed.contains(one) ? one : other));
+        events.forEach(it -> names.put(it.getName(), names.getOrDefault(ListenerMethod.nameOf(it), it)));
+        consumed.forEach(it -> names.put(it.getName(), it));
+        return names;
     }
 
     /** Returns the prefixes of the events that are not consumed, or else the only prefix that there is. */

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.Version;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -43,6 +45,17 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     /** Reads enum constants as Jackson 2 writes them. */
     static CheckedCodec withEnumNames() {
         return of(defaults().disable(EnumFeature.READ_ENUMS_USING_TO_STRING).build());
+    }
+
+    /** Reads what Jackson 3 writes, and still sets the fields that only Jackson 2 sets by default. */
+    static CheckedCodec forOtherPublishers() {
+        return of(defaults()
+                .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, MapperFeature.USE_GETTERS_AS_SETTERS)
+                .build());
+    }
+
+    static boolean hasKotlin() {
+        return ClassUtils.isPresent("tools.jackson.module.kotlin.KotlinModule", Jackson3Codec.class.getClassLoader());
     }
 
     private static JsonMapper.Builder defaults() {

@@ -1,11 +1,8 @@
 package dev.warren.spring;
 
+import dev.warren.messaging.encoding.CheckingReader;
 import dev.warren.messaging.encoding.MisnamedFields;
-import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
@@ -16,29 +13,26 @@ import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Reads as a Jackson 3 mapper does, but refuses {@link MisnamedFields}. Thread-safe. */
-final class Jackson3Reader {
-    private final Set<Class<?>> ignoringUnknown = ConcurrentHashMap.newKeySet();
-    private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+/** Connects a Jackson 3 mapper to the {@link CheckingReader}. */
+final class Jackson3Reader extends CheckingReader<ObjectReader, SettableBeanProperty> {
     private final ObjectMapper mapper;
 
     Jackson3Reader(ObjectMapper original) {
         mapper = reportingAllUnknownFields(original);
     }
 
-    /** With {@code @JsonIgnoreProperties(ignoreUnknown = true)}, Jackson would skip a field without reporting it. */
     private ObjectMapper reportingAllUnknownFields(ObjectMapper original) {
         var modifier = new ValueDeserializerModifier() {
             @Override
             public BeanDeserializerBuilder updateBuilder(
                     DeserializationConfig config, BeanDescription.Supplier type, BeanDeserializerBuilder builder) {
                 var ignored = config.getDefaultPropertyIgnorals(type.getBeanClass(), type.getClassInfo());
-                if (ignored != null && ignored.getIgnoreUnknown()) {
-                    ignoringUnknown.add(type.getBeanClass());
+                if (takesOver(type.getBeanClass(), ignored)) {
                     builder.setIgnoreUnknownProperties(false);
                 }
                 return builder;
@@ -53,12 +47,19 @@ final class Jackson3Reader {
         }
     }
 
-    Object read(byte[] json, Type type) throws IOException {
-        ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
-        return MisnamedFields.read(
-                json,
-                (body, misnamed) ->
-                        reader.withHandler(new UnknownFields(misnamed)).readValue(body));
+    @Override
+    protected ObjectReader readerFor(Type type) {
+        return mapper.readerFor(mapper.constructType(type));
+    }
+
+    @Override
+    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed) {
+        return reader.withHandler(new UnknownFields(misnamed)).readValue(json);
+    }
+
+    @Override
+    protected String nameOf(SettableBeanProperty property) {
+        return property.getName();
     }
 
     private final class UnknownFields extends DeserializationProblemHandler {
@@ -78,14 +79,14 @@ final class Jackson3Reader {
             if (!(reader instanceof BeanDeserializerBase owner)) {
                 return false;
             }
-            owner.properties().forEachRemaining(known -> {
-                if (MisnamedFields.areAlike(name, known.getName())) {
-                    var aliases =
-                            known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
-                    misnamed.add(owner.handledType(), name, known.getName(), aliases.toList());
-                }
-            });
-            boolean skips = ignoringUnknown.contains(owner.handledType());
+            boolean skips = report(
+                    misnamed,
+                    owner.handledType(),
+                    name,
+                    owner.properties(),
+                    known -> known.findAliases(context.getConfig()).stream()
+                            .map(PropertyName::getSimpleName)
+                            .toList());
             if (skips) {
                 parser.skipChildren();
             }

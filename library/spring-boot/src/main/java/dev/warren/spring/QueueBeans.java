@@ -102,6 +102,13 @@ record QueueBeans(ConfigurableListableBeanFactory beans) {
                 .toList();
     }
 
+    List<String> withSingleActiveConsumer() {
+        return all(Queue.class).stream()
+                .filter(it -> Boolean.TRUE.equals(it.getArguments().get("x-single-active-consumer")))
+                .map(Queue::getName)
+                .toList();
+    }
+
     private List<Binding> bindings(Queue queue) {
         return all(Binding.class).stream()
                 .filter(it -> it.isDestinationQueue() && queue.getName().equals(it.getDestination()))

@@ -18,7 +18,7 @@ import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.json.JsonMapper;
 
 class BothJacksonsCodecTest {
-    private final CheckedCodec codec = new BothJacksonsCodec();
+    private final CheckedCodec codec = new BothJacksonsCodec(true);
     private final CheckedCodec released = new Jackson2Codec(Jackson2Codec.defaultMapper());
 
     @JsonNaming(SnakeCaseStrategy.class)

@@ -3,19 +3,24 @@ package dev.warren.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.messaging.events.PlainMessages;
 import java.io.IOException;
+import java.time.Month;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.core.Message;
@@ -99,13 +104,60 @@ class ConverterCodecTest {
     }
 
     @Test
-    void a_message_that_may_be_from_warren_is_refused_if_the_converter_reads_another_value() {
+    void a_message_from_warren_is_read_by_the_converter_only_if_it_is_marked() {
         beans.registerSingleton("converter", new JacksonJsonMessageConverter(readingMilliseconds()));
+        var marked = json().headers(MessageBody.Mapper.APPLICATION.headers()).build();
 
-        assertThatThrownBy(() -> readVisit("{'at':86400000}", true))
-                .hasMessageContainingAll("different values", "json(");
+        assertThat(readVisit(null, new ForeignMessage("visits", "", marked, bytes("{'at':86400000}"), true)))
+                .isEqualTo(new Visit(null, OffsetDateTime.parse("1970-01-02T00:00:00Z")));
         assertThat(readVisit("{'guestName':'Ada','at':'2020-01-01T10:00:00+02:00'}", true))
                 .isEqualTo(new Visit("Ada", OffsetDateTime.parse("2020-01-01T10:00:00+02:00")));
+    }
+
+    enum Tariff {
+        OFF_PEAK;
+
+        @Override
+        public String toString() {
+            return "Off peak";
+        }
+    }
+
+    static class Bill {
+        public @Nullable Month month;
+        public @Nullable Tariff tariff;
+        public UUID trace = UUID.randomUUID();
+        private final List<String> lines = new ArrayList<>();
+
+        public List<String> getLines() {
+            return lines;
+        }
+    }
+
+    private Bill readBill(@Nullable ApplicationJson setting, String body, boolean isFromWarren) {
+        var service = Warren.service("meters").event(Bill.class, TYPE).publishes(Bill.class);
+        ApplicationJson.apply(setting, service, beans);
+        var message = new ForeignMessage("bills", "", json().build(), bytes(body), isFromWarren);
+        return (Bill) ((ForeignMessage.Reader) service.contract().read()).read(TYPE, message);
+    }
+
+    @Test
+    void an_event_whose_readings_differ_by_chance_is_accepted() {
+        beans.registerSingleton("converter", new JacksonJsonMessageConverter());
+
+        assertThat(readBill(null, "{'month':'MAY'}", true).month).isEqualTo(Month.MAY);
+    }
+
+    @Test
+    void without_a_converter_other_publishers_are_read_as_spring_amqp_writes() {
+        Bill ofJackson3 = readBill(null, "{'month':12,'tariff':'Off peak','lines':['gas']}", false);
+        Bill ofJackson2 = readBill(null, "{'month':'DECEMBER','tariff':'OFF_PEAK','lines':['gas']}", false);
+
+        assertThat(List.of(ofJackson3, ofJackson2))
+                .extracting(it -> it.month, it -> it.tariff, Bill::getLines)
+                .containsOnly(tuple(Month.DECEMBER, Tariff.OFF_PEAK, List.of("gas")));
+        assertThat(readBill(ApplicationJson.DEFAULT, "{'month':0}", false).month)
+                .isEqualTo(Month.JANUARY);
     }
 
     @Test
@@ -153,7 +205,7 @@ class ConverterCodecTest {
     void the_converter_of_a_configurer_reads_type_arguments() throws IOException {
         addConfigurer(blankAsNull());
         var codec = new ConverterCodec(
-                new BothJacksonsCodec(), ApplicationConverter.find(beans).orElseThrow());
+                new BothJacksonsCodec(true), ApplicationConverter.find(beans).orElseThrow());
         var message = new ForeignMessage("visits", "", json().build(), bytes("{'items':[" + BLANK_VISIT + "]}"), false);
 
         assertThat(codec.read(message, new ParameterizedTypeReference<Batch<Visit>>() {}.getType()))
@@ -280,5 +332,17 @@ class ConverterCodecTest {
 
         assertThat(json).asString(UTF_8).contains("meterId");
         assertThat(log).contains("Reading is sent to an existing exchange", "warren.json=application");
+    }
+
+    @Test
+    void that_report_does_not_advise_a_setting_that_is_already_set(CapturedOutput log) {
+        beans.registerSingleton("converter", kebab);
+        beans.registerSingleton("mapper", new JsonMapper());
+        var service = service(ApplicationJson.APPLICATION);
+        service.checkEventClasses();
+
+        var unused = service.contract().write().apply(TYPE, new Reading("m", 5));
+
+        assertThat(log).contains("To keep that form, pass the converter's mapper");
     }
 }

@@ -56,6 +56,7 @@ class StarterAloneTest {
 
         application.handlesAnEvent();
         assertThat(application.health()).startsWith("200").contains("\"warren\":{", "\"warrenLiveness\":{\"status\":\"UP\"}").doesNotContain("\"rabbit\"");
+        assertThat(application.warnings()).isEmpty();
         assertThat(context.getBeansOfType(Flyway.class)).isEmpty();
         assertThat(application.tables()).contains("messaging_schema_history").doesNotContain("flyway_schema_history");
     }

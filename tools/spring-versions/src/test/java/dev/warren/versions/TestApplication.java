@@ -3,6 +3,10 @@ package dev.warren.versions;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.example.shop.Orders;
 import com.example.shop.Shop;
 import dev.warren.local.TestBroker;
@@ -16,6 +20,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -25,6 +30,7 @@ final class TestApplication implements AutoCloseable {
 
     final TestVhost vhost = TestBroker.freshVhost();
     private final TestDatabase database = TestDatabase.fresh();
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private ConfigurableApplicationContext context;
 
     static ConditionFactory eventually() {
@@ -40,8 +46,24 @@ final class TestApplication implements AutoCloseable {
                 "spring.datasource.password=" + database.password());
         context = new SpringApplicationBuilder(Shop.class)
                 .sources(beans.toArray(Class<?>[]::new))
+                .initializers(it -> recordLog())
                 .run(Stream.concat(common, Stream.of(properties)).map(it -> "--" + it).toArray(String[]::new));
         return context;
+    }
+
+    /** Spring Boot removes all appenders before it calls the initializers. */
+    private void recordLog() {
+        log.start();
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(log);
+    }
+
+    List<String> warnings() {
+        synchronized (log) {
+            return log.list.stream()
+                    .filter(it -> it.getLevel().isGreaterOrEqual(Level.WARN))
+                    .map(it -> it.getLoggerName() + ": " + it.getFormattedMessage())
+                    .toList();
+        }
     }
 
     void handlesAnEvent() {

@@ -5,6 +5,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.retry.UnknownTypes;
 import java.util.HashSet;
@@ -65,7 +66,8 @@ final class Decoder {
                             "this build does not " + (expected == Expected.CONSUMED ? "consume" : "declare") + " it");
                 }
             } else if (isOwnPlainJson(type, properties)) {
-                var unused = deployment.contract().read().apply(type, body);
+                var unused = ForeignMessage.read(
+                        deployment.contract().read(), type, body, ForeignMessage.ifMarked(properties, body));
             } else {
                 messages.read(delivery.properties(), body);
             }

@@ -11,6 +11,7 @@ import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,6 +31,7 @@ public final class Deliveries {
     private final Acknowledgements acknowledgements;
     private final Outages outages;
     private final MessageCopies copies;
+    private final Settlement settlement;
     private final Router router;
     private Listener.Gate gate = Listener.Gate.OPEN;
 
@@ -47,12 +49,18 @@ public final class Deliveries {
         outages = new Outages(context);
         copies = new MessageCopies(
                 context, outages, background, configuration.outbox().claimAge());
+        settlement = new Settlement(context, background, acknowledgements, copies, meters);
         router = new Router(
                 context,
                 messages,
                 unknownTypes,
-                new Settlement(context, background, acknowledgements, copies, meters),
+                settlement,
                 new Redeliveries(context, outages, background, acknowledgements));
+    }
+
+    /** Returns the latest attempt that ended in a retry or a dead letter. */
+    public Optional<Outcome.Failed> lastFailure() {
+        return settlement.lastFailure();
     }
 
     /** Creates the {@link #gate} of the consumers. Call it before any of them starts. */

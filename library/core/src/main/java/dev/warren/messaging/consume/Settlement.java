@@ -42,6 +42,7 @@ final class Settlement {
     private final Acknowledgements acknowledgements;
     private final MessageCopies copies;
     private final MessageMeters meters;
+    private volatile Outcome.@Nullable Failed lastFailure;
 
     Settlement(
             ServiceContext context,
@@ -85,6 +86,10 @@ final class Settlement {
                     }
                 });
         }
+    }
+
+    Optional<Outcome.Failed> lastFailure() {
+        return Optional.ofNullable(lastFailure);
     }
 
     private void finish(IncomingEvent event, Outcome.Done outcome) {
@@ -145,6 +150,7 @@ final class Settlement {
         if (failure.postponed()) {
             log.debug("Message {} is postponed: {}", describe(source.delivery()), failure.reason());
         } else {
+            lastFailure = failed;
             (copy.parked() ? meters.parked : meters.retried).increment();
             logFailure(source, copy, stackTrace == null ? failure.reason() : stackTrace);
         }

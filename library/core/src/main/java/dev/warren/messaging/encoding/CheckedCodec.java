@@ -18,6 +18,25 @@ public interface CheckedCodec {
         return read(message.body(), type);
     }
 
+    /** Returns whether {@link #write} uses Warren's default mapper. */
+    default boolean isDefault() {
+        return false;
+    }
+
+    /**
+     * Returns whether a framework's mapper converts the messages of a type, so that Jackson's rules do not apply.
+     *
+     * @param isPlain whether they use an existing exchange or queue
+     */
+    default boolean usesFramework(Type event, boolean isPlain) {
+        return false;
+    }
+
+    /** Returns the body of a message, or empty if {@link #write} is responsible for it. */
+    default Optional<byte[]> writeWithFramework(Object event, boolean isPlain) throws IOException {
+        return Optional.empty();
+    }
+
     /** Is told at startup of each class whose consumers do not use Warren. */
     default void publishesToExistingExchange(Class<?> event) {}
 

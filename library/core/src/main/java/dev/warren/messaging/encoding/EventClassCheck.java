@@ -28,7 +28,7 @@ public final class EventClassCheck {
             "kotlinx.serialization.SerialName", "value");
 
     private static final String OTHER_MAPPER =
-            "Or set a mapper that does, with warren.json=application in Spring Boot or with the builder's json(…) or codec(…)";
+            "Or set a mapper that does, with a starter's warren.json=application or the builder's json(…) or codec(…)";
 
     private static final String CREATE = """
             Make it a record, or give it a constructor without parameters or with @JsonCreator. With Lombok, add \

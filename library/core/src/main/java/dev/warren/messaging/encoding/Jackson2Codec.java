@@ -38,12 +38,28 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class Jackson2Codec implements CheckedCodec {
     private final ObjectMapper mapper;
+    private final boolean isDefault;
 
     /** Created at the first message, because the application may configure its mapper until the start. */
     private volatile @Nullable Jackson2Reader reader;
 
     public Jackson2Codec(ObjectMapper mapper) {
+        this(mapper, false);
+    }
+
+    private Jackson2Codec(ObjectMapper mapper, boolean isDefault) {
         this.mapper = mapper;
+        this.isDefault = isDefault;
+    }
+
+    /** Returns a codec with the {@link #defaultMapper}. */
+    public static Jackson2Codec byDefault() {
+        return new Jackson2Codec(defaultMapper(), true);
+    }
+
+    @Override
+    public boolean isDefault() {
+        return isDefault;
     }
 
     public ObjectMapper mapper() {

@@ -12,32 +12,26 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads as a Jackson 2 mapper does, but refuses {@link MisnamedFields}. Thread-safe. */
-final class Jackson2Reader {
-    private final Set<Class<?>> ignoringUnknown = ConcurrentHashMap.newKeySet();
-    private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+/** Connects a Jackson 2 mapper to the {@link CheckingReader}. */
+final class Jackson2Reader extends CheckingReader<ObjectReader, SettableBeanProperty> {
     private final ObjectMapper mapper;
 
     Jackson2Reader(ObjectMapper original) {
         mapper = reportingAllUnknownFields(original);
     }
 
-    /** With {@code @JsonIgnoreProperties(ignoreUnknown = true)}, Jackson would skip a field without reporting it. */
     private ObjectMapper reportingAllUnknownFields(ObjectMapper original) {
         var modifier = new BeanDeserializerModifier() {
             @Override
             public BeanDeserializerBuilder updateBuilder(
                     DeserializationConfig config, BeanDescription type, BeanDeserializerBuilder builder) {
                 var ignored = config.getDefaultPropertyIgnorals(type.getBeanClass(), type.getClassInfo());
-                if (ignored != null && ignored.getIgnoreUnknown()) {
-                    ignoringUnknown.add(type.getBeanClass());
+                if (takesOver(type.getBeanClass(), ignored)) {
                     builder.setIgnoreUnknownProperties(false);
                 }
                 return builder;
@@ -51,13 +45,21 @@ final class Jackson2Reader {
         }
     }
 
-    Object read(byte[] json, Type type) throws IOException {
-        ObjectReader reader = readers.computeIfAbsent(type, it -> mapper.readerFor(mapper.constructType(it)));
-        return MisnamedFields.read(
-                json,
-                (body, misnamed) -> ZoneIds.withZones(mapper, reader, body)
-                        .withHandler(new UnknownFields(misnamed))
-                        .readValue(body));
+    @Override
+    protected ObjectReader readerFor(Type type) {
+        return mapper.readerFor(mapper.constructType(type));
+    }
+
+    @Override
+    protected Object read(ObjectReader reader, byte[] json, MisnamedFields misnamed) throws IOException {
+        return ZoneIds.withZones(mapper, reader, json)
+                .withHandler(new UnknownFields(misnamed))
+                .readValue(json);
+    }
+
+    @Override
+    protected String nameOf(SettableBeanProperty property) {
+        return property.getName();
     }
 
     private final class UnknownFields extends DeserializationProblemHandler {
@@ -74,14 +76,14 @@ final class Jackson2Reader {
             if (!(reader instanceof BeanDeserializerBase owner)) {
                 return false;
             }
-            owner.properties().forEachRemaining(known -> {
-                if (MisnamedFields.areAlike(name, known.getName())) {
-                    var aliases =
-                            known.findAliases(context.getConfig()).stream().map(PropertyName::getSimpleName);
-                    misnamed.add(owner.handledType(), name, known.getName(), aliases.toList());
-                }
-            });
-            boolean skips = ignoringUnknown.contains(owner.handledType());
+            boolean skips = report(
+                    misnamed,
+                    owner.handledType(),
+                    name,
+                    owner.properties(),
+                    known -> known.findAliases(context.getConfig()).stream()
+                            .map(PropertyName::getSimpleName)
+                            .toList());
             if (skips) {
                 parser.skipChildren();
             }

@@ -11,7 +11,7 @@ public final class MisnamedFieldException extends JsonMappingException {
         super(
                 null,
                 ("the field \"%s\" is unknown, and \"%s\" of %s would stay empty. Add @JsonAlias(\"%1$s\") to it, or set a"
-                                + " mapper with that naming, with warren.json=application in Spring Boot or with the"
+                                + " mapper with that naming, with a starter's warren.json=application or the"
                                 + " builder's json(…)")
                         .formatted(unknown, expected, owner.getSimpleName()));
         prependPath(owner, unknown);

@@ -16,6 +16,7 @@ import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.Encoding;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageBody;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.types.Time;
@@ -145,19 +146,26 @@ public final class EventMessages<E> {
         if (causation != null) {
             headers.put(PREFIX + "causationid", causation.toString());
         }
+        MessageBody body = body(type, event);
+        headers.putAll(body.mapper().headers());
         Traces.write(trace, headers::put);
         var properties = properties(id, type, published)
                 .contentType(encoding == null ? ReceivedEvents.JSON : encoding.mediaType())
                 .correlationId(correlation)
                 .headers(headers)
                 .build();
-        byte[] json = contract.write().apply(type, event);
         return new Message(
                 id,
                 participant.exchange(type),
                 type,
                 properties,
-                encoding == null ? json : encoding.fromJson(type, json));
+                encoding == null ? body.json() : encoding.fromJson(type, body.json()));
+    }
+
+    private MessageBody body(String type, E event) {
+        return contract.write() instanceof MessageBody.Writer writer
+                ? writer.body(event)
+                : new MessageBody(contract.write().apply(type, event), MessageBody.Mapper.UNMARKED);
     }
 
     private Routes.@Nullable Destination destination(String type) {
@@ -167,20 +175,22 @@ public final class EventMessages<E> {
 
     private Message writePlain(
             UUID id, PublishedEvent published, String type, Routes.Destination destination, SpanContext trace) {
-        var headers = new HashMap<String, Object>(destination.headers());
+        String routingKey = destination.routingKey().apply(published.event());
+        MessageBody body = body(type, ofContract(published.event()));
+        var headers = new HashMap<String, Object>();
+        if (contract.write() instanceof MessageBody.Writer writer) {
+            headers.putAll(
+                    writer.frameworkHeaders().of(published.event(), destination.exchange(), routingKey, body.json()));
+        }
+        headers.putAll(destination.headers());
+        headers.putAll(body.mapper().headers());
         Traces.write(trace, headers::put);
         var properties = properties(id, type, published)
                 .contentType(ReceivedEvents.JSON)
                 .contentEncoding("UTF-8")
                 .headers(headers)
                 .build();
-        String routingKey = destination.routingKey().apply(published.event());
-        return new Message(
-                id,
-                destination.exchange(),
-                routingKey,
-                properties,
-                contract.write().apply(type, ofContract(published.event())));
+        return new Message(id, destination.exchange(), routingKey, properties, body.json());
     }
 
     private BasicProperties.Builder properties(UUID id, String type, PublishedEvent published) {
@@ -294,10 +304,11 @@ public final class EventMessages<E> {
             throw new UnreadableMessageException(
                     "content_type must be %s but was %s".formatted(expected, event.getDataContentType()));
         }
+        byte[] json = data(event);
         return new Heard(
                 id,
                 event.getType(),
-                deserialize(event.getType(), data(event), null),
+                deserialize(event.getType(), json, ForeignMessage.ifMarked(properties, json)),
                 sequence(event),
                 event.getTime() == null ? null : event.getTime().toInstant());
     }
@@ -305,10 +316,12 @@ public final class EventMessages<E> {
     private Heard readPlain(BasicProperties properties, byte[] body) {
         String type = String.valueOf(properties.getType());
         requireConsumed(type);
+        byte[] json = new PlainMessage(properties, body).data();
+        ForeignMessage sent = PlainMessages.asSent(properties, body);
         return new Heard(
                 messageId(String.valueOf(properties.getMessageId())),
                 type,
-                deserialize(type, new PlainMessage(properties, body).data(), PlainMessages.asSent(properties, body)),
+                deserialize(type, json, sent == null ? ForeignMessage.ifMarked(properties, json) : sent),
                 1,
                 properties.getTimestamp() == null
                         ? null
@@ -324,9 +337,7 @@ public final class EventMessages<E> {
 
     private Object deserialize(String type, byte[] json, @Nullable ForeignMessage foreign) {
         try {
-            return foreign != null && contract.read() instanceof ForeignMessage.Reader reader
-                    ? reader.read(type, foreign)
-                    : contract.read().apply(type, json);
+            return ForeignMessage.read(contract.read(), type, json, foreign);
         } catch (UnreadableMessageException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -51,6 +51,8 @@ final class PlainMessage {
 
     boolean matches(Routes.Selector selector, String routingKey) {
         return (selector.type() == null || types().contains(selector.type()))
+                && (selector.otherTypes().isEmpty()
+                        || types().stream().limit(1).noneMatch(selector.otherTypes()::contains))
                 && (selector.routingKey() == null || matchesTopic(selector.routingKey(), routingKey))
                 && selector.headers().entrySet().stream()
                         .allMatch(it -> it.getValue().equals(Headers.text(properties, it.getKey())));

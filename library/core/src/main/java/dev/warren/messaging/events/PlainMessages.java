@@ -133,7 +133,7 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
                 .findFirst();
         if (source.isEmpty() && !ReceivedEvents.isCloudEvent(properties)) {
             throw new UnreadableMessageException(
-                    "no event is declared for a message from queue %s with routing key \"%s\" and types %s. Declare one with consumes(…)"
+                    "no event is declared for a message from queue %s with routing key \"%s\" and types %s. Declare one with consumes(…), or add the type to the aliases of an event"
                             .formatted(queue, routingKey, message.types()));
         }
         return source.map(it -> routes.reserved().containsKey(queue)

@@ -167,7 +167,7 @@ public final class Migrations {
         var locks = new ShortLocks();
         String schema = scripts.equals(OF_THE_RUNTIME) ? Schema.of(database).name() : null;
         try {
-            return Flyway.configure()
+            Flyway flyway = Flyway.configure()
                     .defaultSchema(schema)
                     .dataSource(as)
                     .locations(scripts.location())
@@ -181,8 +181,8 @@ public final class Migrations {
                     .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
                     .lockRetryCount(-1)
                     .callbacks(locks.callback(), TakingUpAgain.callback(), inSchema(schema))
-                    .load()
-                    .migrate();
+                    .load();
+            return scripts.equals(OF_THE_RUNTIME) ? FlywayLog.migrate(flyway) : flyway.migrate();
         } catch (RuntimeException e) {
             throw refusal(e, LOCK_NOT_AVAILABLE)
                     .<RuntimeException>map(it -> locks.delay())

@@ -8,6 +8,7 @@ import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.OpenDeliveries;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
@@ -15,15 +16,21 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Finds the messages of a service that are not handled yet: in its outbox, in its queues and in this instance. */
 @ApiStatus.Internal
-public record PendingWork(Participant service, Dependencies infrastructure, OpenDeliveries deliveries) {
+public record PendingWork(
+        Participant service,
+        Dependencies infrastructure,
+        OpenDeliveries deliveries,
+        Supplier<Optional<Outcome.Failed>> lastFailure) {
 
     /** A retry waits in the outbox like a scheduled event, but is addressed to the service's own exchange. */
     private static final String OUTBOX =
@@ -70,15 +77,24 @@ public record PendingWork(Participant service, Dependencies infrastructure, Open
             if (pending.isEmpty() && received == before) {
                 quiet++;
             } else if (System.nanoTime() - began > timeout.toNanos()) {
-                throw new IllegalStateException("%s was not idle within %s. Pending messages: %s"
-                        .formatted(
-                                service.name(),
-                                timeout,
-                                pending.isEmpty() ? "new ones keep arriving" : String.join(", ", pending)));
+                throw notIdle(timeout, pending);
             } else {
                 quiet = 0;
             }
         }
+    }
+
+    private IllegalStateException notIdle(Duration timeout, List<String> pending) {
+        Optional<Outcome.Failed> failure = lastFailure.get();
+        return new IllegalStateException(
+                "%s was not idle within %s. Pending messages: %s%s"
+                        .formatted(
+                                service.name(),
+                                timeout,
+                                pending.isEmpty() ? "new ones keep arriving" : String.join(", ", pending),
+                                failure.map(it -> ". The last failure was: " + it.reason())
+                                        .orElse("")),
+                failure.map(Outcome.Failed::cause).orElse(null));
     }
 
     /** Looks in the order in which a message travels. */

@@ -11,6 +11,7 @@ import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.consume.Deliveries;
 import dev.warren.messaging.consume.OpenDeliveries;
+import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.consume.RetryQueueWatch;
 import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -73,6 +74,7 @@ public final class RunningService {
     private final Optional<Declaration> declaration;
     private final Bindings bindings;
     private final BrokerConnector connector;
+    private final Deliveries messagePath;
     private final Links links;
     private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private final RetryQueueWatch retryQueues;
@@ -129,6 +131,7 @@ public final class RunningService {
                     return made.handlers().map(QueueConsumer.class::cast);
                 });
         Consumers made = Objects.requireNonNull(consumers.get());
+        messagePath = made.deliveries();
         retryQueues = made.retryQueues();
         handlers = made.handlers();
         deadLetters = new DeadLetters(
@@ -358,6 +361,10 @@ public final class RunningService {
 
     public OpenDeliveries openDeliveries() {
         return connector.deliveries();
+    }
+
+    public Optional<Outcome.Failed> lastFailure() {
+        return messagePath.lastFailure();
     }
 
     public UnconsumedQueues unconsumedQueues() {

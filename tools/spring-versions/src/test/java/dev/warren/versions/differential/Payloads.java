@@ -29,6 +29,7 @@ record Payloads(Random random) {
             List.of("Instant", "Instant.parse(\"2027-03-28T01:30:00.123456789Z\")"),
             List.of("OffsetDateTime", "OffsetDateTime.parse(\"%s\")".formatted(TIME)),
             List.of("LocalDate", "LocalDate.of(2028, 2, 29)"),
+            List.of("Month", "Month.MARCH"),
             List.of("YearMonth", "YearMonth.of(2027, 12)"),
             List.of("Duration", "Duration.ofMillis(90_500)"),
             List.of("Date", "new Date(1_800_000_000_000L)"));

@@ -4,12 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.TestVhost;
 import dev.warren.spring.WarrenTemplate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.amqp.core.AnonymousQueue;
 import org.springframework.amqp.core.MessageProperties;
@@ -29,7 +31,7 @@ import org.springframework.util.ClassUtils;
 
 /** Runs the generated application on a fresh database and broker, and sends each scenario's sample to it. */
 final class Run {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    static final Duration LIMIT = Duration.ofMinutes(2);
 
     record Row(String step, String payload) {}
 
@@ -55,22 +57,30 @@ final class Run {
                         .web(WebApplicationType.NONE)
                         .initializers(it -> addBeans((GenericApplicationContext) it))
                         .run(
-                                "--spring.config.name=none",
-                                "--spring.sql.init.mode=never",
-                                "--spring.application.name=differential",
-                                "--spring.jackson.property-naming-strategy=" + converter.naming,
-                                "--logging.level.org.springframework.amqp=error",
-                                "--warren.enabled=" + isMoved,
-                                "--warren.publishes=moved",
-                                "--spring.datasource.url=" + database.jdbcUrl(),
-                                "--spring.datasource.username=" + database.owner(),
-                                "--spring.datasource.password=" + database.password(),
-                                "--spring.rabbitmq.addresses=" + vhost.amqpUri())) {
+                                arguments(
+                                        database,
+                                        vhost,
+                                        "--spring.jackson.property-naming-strategy=" + converter.naming,
+                                        "--warren.enabled=" + isMoved,
+                                        "--warren.publishes=moved"))) {
             var tables = context.getBean(JdbcTemplate.class);
             tables.execute("create table results (scenario text, step text, payload text)");
             sendAndWait(context);
             return scenarios.stream().collect(Collectors.toMap(it -> it, it -> result(it, tables)));
         }
+    }
+
+    static String[] arguments(TestDatabase database, TestVhost vhost, String... more) {
+        var common = Stream.of(
+                "--spring.config.name=none",
+                "--spring.sql.init.mode=never",
+                "--spring.application.name=differential",
+                "--logging.level.org.springframework.amqp=error",
+                "--spring.datasource.url=" + database.jdbcUrl(),
+                "--spring.datasource.username=" + database.owner(),
+                "--spring.datasource.password=" + database.password(),
+                "--spring.rabbitmq.addresses=" + vhost.amqpUri());
+        return Stream.concat(common, Stream.of(more)).toArray(String[]::new);
     }
 
     private void addBeans(GenericApplicationContext context) {

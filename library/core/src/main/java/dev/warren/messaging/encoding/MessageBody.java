@@ -1,0 +1,46 @@
+package dev.warren.messaging.encoding;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import java.util.Locale;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The JSON of an event, and the mapper that has written it. A marker in the headers tells that to its consumers. */
+@ApiStatus.Internal
+@SuppressWarnings("ArrayRecordComponent") // it is only passed on, and never compared
+public record MessageBody(byte[] json, Mapper mapper) {
+    private static final String MARKER = "warren-json";
+
+    /** The names are sent. */
+    public enum Mapper {
+        /** Warren's default mapper, or any mapper of a released version. */
+        UNMARKED,
+        APPLICATION,
+        MICRONAUT;
+
+        public static Mapper of(BasicProperties properties) {
+            Object marker = properties.getHeaders() == null
+                    ? null
+                    : properties.getHeaders().get(MARKER);
+            if (marker == null) {
+                return UNMARKED;
+            }
+            return MICRONAUT.marker().equals(marker.toString()) ? MICRONAUT : APPLICATION;
+        }
+
+        private String marker() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public Map<String, Object> headers() {
+            return this == UNMARKED ? Map.of() : Map.of(MARKER, marker());
+        }
+    }
+
+    /** The {@code write} function of a contract implements this if its messages may need more than a body. */
+    public interface Writer {
+        MessageBody body(Object event);
+
+        FrameworkHeaders frameworkHeaders();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.warren.micronaut;
+
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.MessageBody;
+import dev.warren.messaging.encoding.MisnamedFieldException;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the messages of existing queues and exchanges as Micronaut RabbitMQ would. What Warren's default mapper has
+ * written, such as the data of sagas and the messages of released versions, is still read with that mapper.
+ *
+ * @param forOwnEvents whether the application's mapper also writes the events for Warren's exchanges
+ * @param naming a mapper with the application's global naming strategy, if it has one
+ */
+record ApplicationCodec(
+        CheckedCodec own,
+        ApplicationMapper application,
+        boolean forOwnEvents,
+        @Nullable CheckedCodec naming) implements CheckedCodec {
+
+    @Override
+    public boolean usesFramework(Type event, boolean isPlain) {
+        return (isPlain || forOwnEvents) && application.reads(event);
+    }
+
+    @Override
+    public Optional<byte[]> writeWithFramework(Object event, boolean isPlain) throws IOException {
+        return isPlain || forOwnEvents ? application.write(event) : Optional.empty();
+    }
+
+    @Override
+    public Object read(ForeignMessage message, Type type) throws IOException {
+        byte[] json = message.body();
+        if (message.hasDefaultJson() || isUnmarkedEventOfWarren(message)) {
+            try {
+                return own.read(json, type);
+            } catch (MisnamedFieldException writtenWithAnotherNaming) {
+                return application.read(json, type).orElseThrow(() -> writtenWithAnotherNaming);
+            }
+        }
+        Optional<Object> event = application.read(json, type);
+        return event.isEmpty() || hasSkippedFields(json, event.get(), type) ? own.read(json, type) : event.get();
+    }
+
+    /** An existing queue may be bound to one of Warren's exchanges. */
+    private static boolean isUnmarkedEventOfWarren(ForeignMessage message) {
+        return message.mapper() == MessageBody.Mapper.UNMARKED
+                && message.properties().getAppId() != null
+                && Headers.of(message.properties()).containsKey("cloudEvents:dataschema");
+    }
+
+    /**
+     * An application may have a naming strategy for its HTTP API, which the publishers of its queues do not follow. A
+     * class that has its own naming does not follow it either, as its JSON shows.
+     */
+    private boolean hasSkippedFields(byte[] json, Object event, Type type) throws IOException {
+        return ignoresNaming(json, type)
+                && application
+                        .write(event)
+                        .filter(it -> !ignoresNaming(it, type))
+                        .isPresent();
+    }
+
+    private boolean ignoresNaming(byte[] json, Type type) {
+        if (naming == null) {
+            return false;
+        }
+        try {
+            var unused = naming.read(json, type);
+            return false;
+        } catch (IOException e) {
+            return e instanceof MisnamedFieldException;
+        }
+    }
+
+    @Override
+    public boolean isDefault() {
+        return own.isDefault();
+    }
+
+    @Override
+    public byte[] write(Object event) throws IOException {
+        return own.write(event);
+    }
+
+    @Override
+    public Object read(byte[] json, Type type) throws IOException {
+        return own.read(json, type);
+    }
+
+    @Override
+    public int jacksonVersion(Class<?> event) {
+        return own.jacksonVersion(event);
+    }
+
+    @Override
+    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
+        return own.unwrittenFields(event, type);
+    }
+
+    @Override
+    public List<String> unreadFields(Class<?> event, Class<?> type) {
+        return own.unreadFields(event, type);
+    }
+
+    @Override
+    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
+        return own.cannotCreate(event, type);
+    }
+}

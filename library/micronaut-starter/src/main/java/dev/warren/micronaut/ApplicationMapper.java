@@ -1,0 +1,81 @@
+package dev.warren.micronaut;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.warren.messaging.database.Failures;
+import io.micronaut.core.beans.exceptions.IntrospectionException;
+import io.micronaut.core.type.Argument;
+import io.micronaut.json.JsonMapper;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The mapper of Micronaut RabbitMQ's listeners and clients. Its methods return empty for a class that is not
+ * {@code @Serdeable}, because no {@code @RabbitListener} or {@code @RabbitClient} can have used that class. Thread-safe.
+ */
+final class ApplicationMapper {
+    private final JsonMapper mapper;
+    /** Serde names the missing part of a class only at the first attempt. */
+    private final Map<Type, Boolean> readable = new ConcurrentHashMap<>();
+
+    ApplicationMapper(JsonMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    boolean reads(Type event) {
+        return readable.computeIfAbsent(event, type -> {
+            try {
+                var unused = mapper.readValue("{}".getBytes(UTF_8), Argument.of(type));
+                return true;
+            } catch (IOException | RuntimeException e) {
+                return !isUnknownClass(e);
+            }
+        });
+    }
+
+    Optional<Object> read(byte[] json, Type type) throws IOException {
+        if (!reads(type)) {
+            return Optional.empty();
+        }
+        Object event;
+        try {
+            event = mapper.readValue(json, Argument.of(type));
+        } catch (IOException | RuntimeException e) {
+            throw failure(e);
+        }
+        if (event == null) {
+            throw new IOException("the body is null");
+        }
+        return Optional.of(event);
+    }
+
+    Optional<byte[]> write(Object event) throws IOException {
+        try {
+            return Optional.of(mapper.writeValueAsBytes(event));
+        } catch (IOException | RuntimeException e) {
+            if (isUnknownClass(e)) {
+                return Optional.empty();
+            }
+            throw failure(e);
+        }
+    }
+
+    /** Serde keeps only the text of some of these exceptions. */
+    private static boolean isUnknownClass(Exception failure) {
+        return Failures.causes(failure).stream()
+                .anyMatch(it -> it instanceof IntrospectionException
+                        || String.valueOf(it.getMessage()).matches("(?s)No (bean|(de)?serializable) introspection .*"));
+    }
+
+    /** Leaves out the cause, because it may quote the body. */
+    private static IOException failure(Exception cause) {
+        String reason = cause instanceof JsonProcessingException json ? json.getOriginalMessage() : cause.getMessage();
+        return new IOException(
+                "the application's JsonMapper failed: %s. Correct the message or the class, or set warren.json=default to use Warren's mapper"
+                        .formatted(String.valueOf(reason).lines().findFirst().orElse("")));
+    }
+}

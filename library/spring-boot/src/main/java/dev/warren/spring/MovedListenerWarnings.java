@@ -1,0 +1,94 @@
+package dev.warren.spring;
+
+import dev.warren.messaging.Routes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+
+/** Reports what an application has configured for Spring AMQP, and what its listeners of existing queues do not get. */
+final class MovedListenerWarnings {
+    private static final Logger log = LoggerFactory.getLogger(MovedListenerWarnings.class);
+
+    private final Routes routes;
+    private final Binder properties;
+    private final List<ListenerMethod> moved;
+
+    MovedListenerWarnings(List<ListenerMethod> listeners, Routes routes, Binder properties) {
+        this.routes = routes;
+        this.properties = properties;
+        moved = listeners.stream()
+                .filter(it -> queuesOf(it).findAny().isPresent())
+                .toList();
+    }
+
+    private Stream<String> queuesOf(ListenerMethod listener) {
+        if (listener.hasQueues()) {
+            return listener.queues().stream();
+        }
+        return routes.sources().stream()
+                .filter(it -> it.binding() == null && !routes.reserved().containsKey(it.queue()))
+                .filter(it -> listener.signature().events().stream()
+                        .map(ListenerMethod::nameOf)
+                        .anyMatch(it.type()::equals))
+                .map(Routes.Source::queue);
+    }
+
+    /** A setting is left out once its equivalent is set, because the remaining {@code @RabbitListener} methods may need it. */
+    void warnOfIgnoredSettings() {
+        var ignored = new ArrayList<String>();
+        boolean lacksThreads = any(it -> it.concurrency() == 0);
+        for (String container : List.of("simple", "direct")) {
+            String prefix = "spring.rabbitmq.listener." + container + ".";
+            for (String name : List.of("concurrency", "max-concurrency", "consumers-per-queue")) {
+                if (lacksThreads && !List.of("", "1").contains(value(prefix + name))) {
+                    ignored.add(prefix + name + " (set @WarrenListener(concurrency = …))");
+                }
+            }
+            if (!value(prefix + "prefetch").isEmpty()
+                    && value("messaging.prefetch").isEmpty()) {
+                ignored.add(prefix + "prefetch (set messaging.prefetch)");
+            }
+            if (is(prefix + "retry.enabled", true) && any(it -> it.retries() < 0)) {
+                ignored.add(prefix + "retry (set @WarrenListener(retries = …, retryDelay = …))");
+            }
+            if (is(prefix + "auto-startup", false)) {
+                ignored.add(prefix + "auto-startup (make the listener's bean conditional, or call warren().pause(…))");
+            }
+        }
+        if (!moved.isEmpty() && !ignored.isEmpty()) {
+            log.warn("These settings do not apply to a @WarrenListener: {}", String.join(", ", ignored));
+        }
+    }
+
+    private boolean any(Predicate<WarrenListener> condition) {
+        return moved.stream().map(ListenerMethod::options).anyMatch(condition);
+    }
+
+    private String value(String name) {
+        return properties.bind(name, Bindable.of(String.class)).orElseGet(() -> "");
+    }
+
+    private boolean is(String name, boolean expected) {
+        return value(name).equalsIgnoreCase(String.valueOf(expected));
+    }
+
+    /** @param ordered the queues that have a single active consumer */
+    void warnOfLostOrder(List<String> ordered) {
+        for (ListenerMethod listener : moved) {
+            var queues = queuesOf(listener).filter(ordered::contains).distinct().toList();
+            if (!queues.isEmpty() && listener.options().retries() != 0) {
+                log.warn(
+                        "{} does not keep the order of {}, although the queue has a single active consumer: later"
+                                + " messages overtake one that waits for a retry. Set retries = 0 and retry inside the"
+                                + " method, or use ordered events on Warren's exchange",
+                        listener.name(),
+                        String.join(" and ", queues));
+            }
+        }
+    }
+}
