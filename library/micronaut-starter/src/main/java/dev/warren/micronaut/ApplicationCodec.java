@@ -45,7 +45,16 @@ record ApplicationCodec(
             }
         }
         Optional<Object> event = application.read(json, type);
-        return event.isEmpty() || hasSkippedFields(json, event.get(), type) ? own.read(json, type) : event.get();
+        if (event.isEmpty() && message.mapper() == MessageBody.Mapper.MICRONAUT) {
+            throw new IOException("Micronaut's JsonMapper has written it, and Warren's mapper may read other values."
+                    + " Annotate the class and the classes of its fields with @Serdeable");
+        }
+        if (event.isPresent() && hasSkippedFields(json, event.get(), type)) {
+            throw new IOException(
+                    "its fields do not follow the application's property-naming-strategy, and would stay"
+                            + " empty. Give the class the publisher's naming, or set warren.json=default to use Warren's mapper");
+        }
+        return event.isPresent() ? event.get() : own.read(json, type);
     }
 
     /** An existing queue may be bound to one of Warren's exchanges. */

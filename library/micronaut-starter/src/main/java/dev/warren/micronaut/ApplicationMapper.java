@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.database.Failures;
+import io.micronaut.core.beans.BeanIntrospector;
 import io.micronaut.core.beans.exceptions.IntrospectionException;
 import io.micronaut.core.type.Argument;
 import io.micronaut.json.JsonMapper;
@@ -12,12 +13,16 @@ import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The mapper of Micronaut RabbitMQ's listeners and clients. Its methods return empty for a class that is not
- * {@code @Serdeable}, because no {@code @RabbitListener} or {@code @RabbitClient} can have used that class. Thread-safe.
+ * The mapper of Micronaut RabbitMQ's listeners and clients. Its methods return empty for a class that it cannot read,
+ * such as one that is not {@code @Serdeable}. Thread-safe.
  */
 final class ApplicationMapper {
+    private static final Logger log = LoggerFactory.getLogger(ApplicationMapper.class);
+
     private final JsonMapper mapper;
     /** Serde names the missing part of a class only at the first attempt. */
     private final Map<Type, Boolean> readable = new ConcurrentHashMap<>();
@@ -32,7 +37,17 @@ final class ApplicationMapper {
                 var unused = mapper.readValue("{}".getBytes(UTF_8), Argument.of(type));
                 return true;
             } catch (IOException | RuntimeException e) {
-                return !isUnknownClass(e);
+                boolean isUnknown = isUnknownClass(e);
+                if (isUnknown
+                        && BeanIntrospector.SHARED
+                                .findIntrospection(Argument.of(type).getType())
+                                .isPresent()) {
+                    log.warn(
+                            "{} is converted with Warren's mapper, because Serde cannot read it. To use Serde's JSON,"
+                                    + " annotate it and the classes of its fields with @Serdeable",
+                            type.getTypeName());
+                }
+                return !isUnknown;
             }
         });
     }
@@ -54,6 +69,9 @@ final class ApplicationMapper {
     }
 
     Optional<byte[]> write(Object event) throws IOException {
+        if (!reads(event.getClass())) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(mapper.writeValueAsBytes(event));
         } catch (IOException | RuntimeException e) {

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a {@link WarrenListener} that Micronaut does not report, and that would therefore never be called. An
- * annotation on a method cannot make its class a bean, and the starter is not on the path of annotation processors.
+ * annotation on a method cannot make its class a bean, and most builds do not run {@link ListenerScope}.
  *
  * @param listening the classes of the beans whose listeners Micronaut has reported
  */

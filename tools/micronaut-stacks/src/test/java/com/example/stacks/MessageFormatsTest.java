@@ -1,5 +1,6 @@
 package com.example.stacks;
 
+import static com.example.stacks.TestApplication.HAS_SERDE_AND_JPA;
 import static com.example.stacks.TestApplication.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,7 @@ import dev.warren.micronaut.WarrenListener;
 import dev.warren.micronaut.WarrenTester;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.annotation.Nullable;
 import io.micronaut.json.JsonMapper;
 import io.micronaut.rabbitmq.connect.ChannelInitializer;
 import io.micronaut.rabbitmq.connect.ChannelPool;
@@ -26,6 +28,7 @@ import io.micronaut.serde.annotation.Serdeable;
 import io.micronaut.serde.config.naming.IdentityStrategy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Date;
 import java.util.List;
@@ -58,7 +61,7 @@ class MessageFormatsTest {
 
     @Serdeable
     @Event("format.fined.v1")
-    record Fined(String carPlate, Fine fine) {}
+    record Fined(String carPlate, Duration due, @Nullable Fine fine) {}
 
     record Fine(long totalCents) {}
 
@@ -151,7 +154,8 @@ class MessageFormatsTest {
     }
 
     @BeforeEach
-    void forgetEarlierEvents() {
+    void forgetEarlierEvents() throws SQLException {
+        application.query("delete from dead_letters");
         received.clear();
     }
 
@@ -167,8 +171,10 @@ class MessageFormatsTest {
     }
 
     @Test
-    void the_application_starts_without_a_warning() {
-        assertThat(application.startupWarnings).isEmpty();
+    void a_class_that_serde_knows_only_in_part_is_reported() {
+        assertThat(application.startupWarnings)
+                .hasSize(HAS_SERDE_AND_JPA ? 1 : 0)
+                .allMatch(it -> it.contains("Fined is converted with Warren's mapper"));
     }
 
     @Test
@@ -187,11 +193,30 @@ class MessageFormatsTest {
     }
 
     @Test
-    void another_publisher_may_use_the_applications_naming_or_the_java_names() throws Exception {
+    void another_publisher_must_use_the_applications_naming() throws Exception {
         send("parked", new BasicProperties.Builder(), "{'car_plate':'A-7'}");
         send("parked", new BasicProperties.Builder(), "{'carPlate':'B-8'}");
 
-        assertReceived(new Parked("A-7", null), new Parked("B-8", null));
+        application.warren().awaitIdle(LIMIT);
+        assertThat(received).containsExactly(new Parked("A-7", null));
+        assertThat(application.query("select reason from dead_letters")).singleElement().asString().contains("naming-strategy");
+    }
+
+    @Test
+    void what_micronaut_has_written_is_never_read_with_warrens_mapper() throws Exception {
+        var marked = new BasicProperties.Builder().headers(Map.of("warren-json", "micronaut"));
+
+        send("towed", marked, written(new Parked("A-7", STAY)));
+
+        application.warren().awaitIdle(LIMIT);
+        assertThat(received).isEqualTo(HAS_SERDE_AND_JPA ? List.of() : List.of(new Towed("A-7", STAY)));
+        assertThat(application.query("select reason from dead_letters where reason like '%@Serdeable%'"))
+                .hasSize(1 - received.size());
+    }
+
+    /** Jackson knows every class, so the application's naming applies to all of them. */
+    private static String named(String json) {
+        return HAS_SERDE_AND_JPA ? json : json.replace("carPlate", "car_plate").replace("totalCents", "total_cents");
     }
 
     private static String written(Object event) throws IOException {
@@ -241,13 +266,13 @@ class MessageFormatsTest {
 
     @Test
     void a_class_that_serde_does_not_know_keeps_working() throws Exception {
-        List<Object> events = List.of(new Towed("A-7", STAY), new Fined("B-8", new Fine(500)));
+        List<Object> events = List.of(new Towed("A-7", STAY), new Fined("B-8", STAY, null));
 
         application.inTransaction(() -> events.forEach(application.template::publish));
-        send("towed", new BasicProperties.Builder(), "{'carPlate':'C-9'}");
-        send("fined", new BasicProperties.Builder(), "{'carPlate':'D-1','fine':{'totalCents':7}}");
+        send("towed", new BasicProperties.Builder(), named("{'carPlate':'C-9'}"));
+        send("fined", new BasicProperties.Builder(), named("{'carPlate':'D-1','fine':{'totalCents':7}}"));
 
-        assertReceived(events.getFirst(), events.getLast(), new Towed("C-9", null), new Fined("D-1", new Fine(7)));
+        assertReceived(events.getFirst(), events.getLast(), new Towed("C-9", null), new Fined("D-1", null, new Fine(7)));
     }
 
     @Test

@@ -1,0 +1,35 @@
+package dev.warren.micronaut;
+
+import io.micronaut.context.annotation.DefaultScope;
+import io.micronaut.core.annotation.AnnotationUtil;
+import io.micronaut.inject.ast.ClassElement;
+import io.micronaut.inject.ast.ElementQuery;
+import io.micronaut.inject.visitor.TypeElementVisitor;
+import io.micronaut.inject.visitor.VisitorContext;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Makes a listener's class a singleton unless it has a scope, as {@code @RabbitListener} does. It runs only in a build
+ * whose annotation processors see the starter; {@link UnseenListeners} covers the others.
+ */
+@ApiStatus.Internal
+public final class ListenerScope implements TypeElementVisitor<Object, Object> {
+
+    @Override
+    public void visitClass(ClassElement type, VisitorContext context) {
+        if (!type.isAbstract()
+                && !type.isInterface()
+                && !type.hasStereotype(AnnotationUtil.SCOPE)
+                && !type.hasStereotype(DefaultScope.class)
+                && type.getEnclosedElement(
+                                ElementQuery.ALL_METHODS.annotated(it -> it.hasStereotype(WarrenListener.class)))
+                        .isPresent()) {
+            type.annotate(AnnotationUtil.SINGLETON);
+        }
+    }
+
+    @Override
+    public VisitorKind getVisitorKind() {
+        return VisitorKind.ISOLATING;
+    }
+}
