@@ -30,7 +30,7 @@ record EventWriter(EventCodec codec, Set<Class<?>> plain, FrameworkHeaders frame
             }
             var ofFramework = checked.writeWithFramework(event, isPlain);
             return ofFramework.isPresent()
-                    ? new MessageBody(ofFramework.get(), Mapper.MICRONAUT)
+                    ? new MessageBody(ofFramework.get(), checked.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION)
                     : new MessageBody(
                             checked.write(event),
                             isPlain && !checked.isDefault() ? Mapper.APPLICATION : Mapper.UNMARKED);

@@ -38,7 +38,7 @@ final class Events {
     private final Map<String, EventDefinition> byName = new LinkedHashMap<>();
     private final Map<String, URI> schemas = new HashMap<>();
     private final Map<String, String> aliases = new HashMap<>();
-    private final Set<Class<?>> receivedFromMicronaut = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> receivedFromSerde = ConcurrentHashMap.newKeySet();
 
     Events(
             EventCodec codec,
@@ -144,9 +144,9 @@ final class Events {
                 Type generic = genericTypes.getOrDefault(type, type);
                 event = foreign == null ? checked.read(body, generic) : checked.read(foreign, generic);
                 if (foreign != null
-                        && foreign.mapper() == MessageBody.Mapper.MICRONAUT
-                        && receivedFromMicronaut.add(type)
-                        && !checked.usesFramework(generic, true)) {
+                        && foreign.mapper() == MessageBody.Mapper.SERDE
+                        && receivedFromSerde.add(type)
+                        && !checked.usesSerde()) {
                     warnOfOtherMapper(type);
                 }
             } else {
@@ -169,9 +169,9 @@ final class Events {
     /** Only warns, because the two mappers agree on most classes. */
     private static void warnOfOtherMapper(Class<?> type) {
         log.warn(
-                "{} was written by the publisher's Micronaut JsonMapper, but is read with another mapper. Values may"
-                        + " differ: Serde writes a Duration in nanoseconds, and leaves out empty lists. Read it with"
-                        + " the same library, or set warren.json=default in the publisher",
+                "{} was written by Micronaut Serde, but is read with Jackson. Values may differ: Serde writes a Duration"
+                        + " in nanoseconds, and leaves out empty lists. Read it with Serde, or set warren.json=default in"
+                        + " the publisher",
                 type.getName());
     }
 

@@ -30,6 +30,11 @@ record ApplicationCodec(
     }
 
     @Override
+    public boolean usesSerde() {
+        return application.isSerde();
+    }
+
+    @Override
     public Optional<byte[]> writeWithFramework(Object event, boolean isPlain) throws IOException {
         return isPlain || forOwnEvents ? application.write(event) : Optional.empty();
     }
@@ -38,15 +43,11 @@ record ApplicationCodec(
     public Object read(ForeignMessage message, Type type) throws IOException {
         byte[] json = message.body();
         if (message.hasDefaultJson() || isUnmarkedEventOfWarren(message)) {
-            try {
-                return own.read(json, type);
-            } catch (MisnamedFieldException writtenWithAnotherNaming) {
-                return application.read(json, type).orElseThrow(() -> writtenWithAnotherNaming);
-            }
+            return own.read(json, type);
         }
         Optional<Object> event = application.read(json, type);
-        if (event.isEmpty() && message.mapper() == MessageBody.Mapper.MICRONAUT) {
-            throw new IOException("Micronaut's JsonMapper has written it, and Warren's mapper may read other values."
+        if (event.isEmpty() && message.mapper() == MessageBody.Mapper.SERDE) {
+            throw new IOException("Micronaut Serde has written it, and Warren's mapper may read other values."
                     + " Annotate the class and the classes of its fields with @Serdeable");
         }
         if (event.isPresent() && hasSkippedFields(json, event.get(), type)) {

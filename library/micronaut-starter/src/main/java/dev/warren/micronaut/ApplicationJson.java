@@ -32,10 +32,10 @@ record ApplicationJson(ApplicationContext context) {
             throw new IllegalStateException(
                     "%s must be default or application but was \"%s\"".formatted(PROPERTY, chosen));
         }
-        JsonMapper mapper = context.findBean(JsonMapper.class).orElse(null);
+        ApplicationMapper mapper =
+                context.findBean(JsonMapper.class).map(ApplicationMapper::new).orElse(null);
         if (mapper != null) {
-            service.checkedCodec(new ApplicationCodec(
-                    Jackson2Codec.byDefault(), new ApplicationMapper(mapper), forOwnEvents, naming(mapper)));
+            service.checkedCodec(new ApplicationCodec(Jackson2Codec.byDefault(), mapper, forOwnEvents, naming(mapper)));
         } else if (forOwnEvents) {
             throw new IllegalStateException(
                     PROPERTY + " is \"application\", but the application has no JsonMapper bean."
@@ -43,8 +43,8 @@ record ApplicationJson(ApplicationContext context) {
         }
     }
 
-    private @Nullable CheckedCodec naming(JsonMapper mapper) {
-        String prefix = mapper.getClass().getName().startsWith("io.micronaut.serde.") ? "micronaut.serde" : "jackson";
+    private @Nullable CheckedCodec naming(ApplicationMapper mapper) {
+        String prefix = mapper.isSerde() ? "micronaut.serde" : "jackson";
         PropertyNamingStrategy strategy =
                 NAMINGS.get(context.getProperty(prefix + ".property-naming-strategy", String.class, ""));
         return strategy == null

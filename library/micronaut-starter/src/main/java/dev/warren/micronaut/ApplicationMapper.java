@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.warren.messaging.database.Failures;
-import io.micronaut.core.beans.BeanIntrospector;
 import io.micronaut.core.beans.exceptions.IntrospectionException;
 import io.micronaut.core.type.Argument;
 import io.micronaut.json.JsonMapper;
@@ -31,6 +30,10 @@ final class ApplicationMapper {
         this.mapper = mapper;
     }
 
+    boolean isSerde() {
+        return mapper.getClass().getName().startsWith("io.micronaut.serde.");
+    }
+
     boolean reads(Type event) {
         return readable.computeIfAbsent(event, type -> {
             try {
@@ -38,13 +41,10 @@ final class ApplicationMapper {
                 return true;
             } catch (IOException | RuntimeException e) {
                 boolean isUnknown = isUnknownClass(e);
-                if (isUnknown
-                        && BeanIntrospector.SHARED
-                                .findIntrospection(Argument.of(type).getType())
-                                .isPresent()) {
+                if (isUnknown) {
                     log.warn(
                             "{} is converted with Warren's mapper, because Serde cannot read it. To use Serde's JSON,"
-                                    + " annotate it and the classes of its fields with @Serdeable",
+                                    + " annotate it and the classes of its fields with @Serdeable. Otherwise set warren.json=default",
                             type.getTypeName());
                 }
                 return !isUnknown;
@@ -75,9 +75,6 @@ final class ApplicationMapper {
         try {
             return Optional.of(mapper.writeValueAsBytes(event));
         } catch (IOException | RuntimeException e) {
-            if (isUnknownClass(e)) {
-                return Optional.empty();
-            }
             throw failure(e);
         }
     }

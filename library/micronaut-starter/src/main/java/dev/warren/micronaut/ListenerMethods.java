@@ -5,6 +5,8 @@ import dev.warren.messaging.handlers.ListenerAttributes;
 import dev.warren.messaging.handlers.ListenerTransaction;
 import dev.warren.messaging.handlers.ListenerTransaction.Signal;
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.context.annotation.DefaultScope;
+import io.micronaut.context.annotation.Secondary;
 import io.micronaut.context.processor.ExecutableMethodProcessor;
 import io.micronaut.core.naming.NameUtils;
 import io.micronaut.inject.BeanDefinition;
@@ -58,7 +60,25 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     /** @throws IllegalStateException if a method cannot be a listener */
     List<Listener> all() {
-        return found.stream().map(it -> listener(it.bean(), it.method())).toList();
+        return found.stream()
+                .filter(it -> !isOnlyBaseClass(it.bean()))
+                .map(it -> listener(it.bean(), it.method()))
+                .toList();
+    }
+
+    /** {@link ListenerScope} cannot know that a class is meant to be extended, and its events would be handled twice. */
+    private boolean isOnlyBaseClass(BeanDefinition<?> bean) {
+        Class<?> type = classOf(bean);
+        return type.getDeclaredAnnotation(Singleton.class) == null
+                && bean.hasAnnotation(DefaultScope.class)
+                && bean.hasDeclaredAnnotation(Secondary.class)
+                && found.stream()
+                        .map(it -> classOf(it.bean()))
+                        .anyMatch(it -> !it.equals(type) && type.isAssignableFrom(it));
+    }
+
+    private static Class<?> classOf(BeanDefinition<?> bean) {
+        return bean.isProxy() ? bean.getBeanType().getSuperclass() : bean.getBeanType();
     }
 
     /** Returns the classes of the beans that have listeners. */
@@ -91,8 +111,7 @@ final class ListenerMethods implements ExecutableMethodProcessor<WarrenListener>
 
     /** Handler names are stored, so adding advice such as {@code @Transactional} to the bean must not change this. */
     private static String nameOf(BeanDefinition<?> bean) {
-        Class<?> type = bean.isProxy() ? bean.getBeanType().getSuperclass() : bean.getBeanType();
-        return NameUtils.decapitalize(type.getSimpleName());
+        return NameUtils.decapitalize(classOf(bean).getSimpleName());
     }
 
     private static void checkAnnotations(ExecutableMethod<?, ?> method, ListenerAttributes options) {

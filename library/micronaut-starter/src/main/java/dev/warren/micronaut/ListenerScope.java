@@ -1,11 +1,13 @@
 package dev.warren.micronaut;
 
 import io.micronaut.context.annotation.DefaultScope;
+import io.micronaut.context.annotation.Secondary;
 import io.micronaut.core.annotation.AnnotationUtil;
 import io.micronaut.inject.ast.ClassElement;
 import io.micronaut.inject.ast.ElementQuery;
 import io.micronaut.inject.visitor.TypeElementVisitor;
 import io.micronaut.inject.visitor.VisitorContext;
+import jakarta.inject.Singleton;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -21,10 +23,13 @@ public final class ListenerScope implements TypeElementVisitor<Object, Object> {
                 && !type.isInterface()
                 && !type.hasStereotype(AnnotationUtil.SCOPE)
                 && !type.hasStereotype(DefaultScope.class)
-                && type.getEnclosedElement(
-                                ElementQuery.ALL_METHODS.annotated(it -> it.hasStereotype(WarrenListener.class)))
+                && type.getEnclosedElement(ElementQuery.ALL_METHODS
+                                .onlyDeclared()
+                                .annotated(it -> it.hasStereotype(WarrenListener.class)))
                         .isPresent()) {
-            type.annotate(AnnotationUtil.SINGLETON);
+            type.annotate(Singleton.class);
+            type.annotate(Secondary.class);
+            type.annotate(DefaultScope.class, it -> it.value(Singleton.class));
         }
     }
 

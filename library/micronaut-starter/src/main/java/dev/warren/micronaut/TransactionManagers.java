@@ -37,6 +37,7 @@ final class TransactionManagers {
                 .formatted(manager.getClass().getName(), SUPPORTED));
     }
 
+    @SuppressWarnings("rawtypes") // Argument.of takes a class
     private static BeanRegistration<?> registration(BeanContext beans) {
         try {
             return beans.getBeanRegistration(TransactionOperations.class, null);

@@ -2,9 +2,13 @@ package dev.warren.micronaut;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import dev.warren.messaging.handlers.Listener;
+import io.micronaut.context.ApplicationContext;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,23 +16,32 @@ import org.junit.jupiter.api.io.TempDir;
 class ListenerScopeTest {
 
     @Test
-    void a_build_whose_processors_see_the_starter_makes_a_listeners_class_a_bean(@TempDir Path folder)
-            throws IOException {
-        Path source = Files.writeString(folder.resolve("Mailer.java"), """
+    void a_build_whose_processors_see_the_starter_makes_each_listener_a_bean_once(@TempDir Path folder)
+            throws Exception {
+        Path source = Files.writeString(folder.resolve("Sent.java"), """
                 package mail;
-                abstract class Base { @dev.warren.micronaut.WarrenListener void on(Object event) {} }
-                class Mailer { @dev.warren.micronaut.WarrenListener void on(Object event) {} }
-                class Plain {}
+                import dev.warren.micronaut.WarrenListener;
+                @dev.warren.Event("mail.sent.v1") public record Sent(String to) {}
+                class Mailer { @WarrenListener(name = "mailer") void on(Sent sent) {} }
+                class Fake extends Mailer {}
+                class Base { @WarrenListener(name = "archive") void on(Sent sent) {} }
+                @jakarta.inject.Singleton class Archive extends Base {}
                 """);
         String[] arguments = {
             "-proc:full", "-cp", System.getProperty("java.class.path"), "-d", folder.toString(), source.toString()
         };
-
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();
 
-        assertThat(folder.resolve("mail").toFile().list())
-                .filteredOn(it -> it.endsWith("$Definition.class"))
-                .containsExactly("$Mailer$Definition.class");
+        try (var loader = new URLClassLoader(
+                        new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());
+                var application = ApplicationContext.builder(loader)
+                        .properties(Map.of("warren.enabled", false))
+                        .start()) {
+            assertThat(application.getBean(ListenerMethods.class).all())
+                    .filteredOn(it -> it.signature().events().toString().contains("mail.Sent"))
+                    .extracting(Listener::name)
+                    .containsExactlyInAnyOrder("mailer.on", "archive.on");
+        }
     }
 }

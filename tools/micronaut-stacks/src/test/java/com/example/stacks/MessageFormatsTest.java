@@ -171,10 +171,10 @@ class MessageFormatsTest {
     }
 
     @Test
-    void a_class_that_serde_knows_only_in_part_is_reported() {
+    void each_class_that_serde_cannot_read_is_reported() {
         assertThat(application.startupWarnings)
-                .hasSize(HAS_SERDE_AND_JPA ? 1 : 0)
-                .allMatch(it -> it.contains("Fined is converted with Warren's mapper"));
+                .hasSize(HAS_SERDE_AND_JPA ? 2 : 0)
+                .allMatch(it -> it.matches(".*(Fined|Towed) is converted with Warren's mapper.*"));
     }
 
     @Test
@@ -203,8 +203,8 @@ class MessageFormatsTest {
     }
 
     @Test
-    void what_micronaut_has_written_is_never_read_with_warrens_mapper() throws Exception {
-        var marked = new BasicProperties.Builder().headers(Map.of("warren-json", "micronaut"));
+    void what_serde_has_written_is_never_read_with_warrens_mapper() throws Exception {
+        var marked = new BasicProperties.Builder().headers(Map.of("warren-json", "serde"));
 
         send("towed", marked, written(new Parked("A-7", STAY)));
 
@@ -232,7 +232,7 @@ class MessageFormatsTest {
 
     @Test
     void a_marked_message_under_an_alias_is_read_with_the_applications_mapper() throws Exception {
-        var marked = new BasicProperties.Builder().type("seen").messageId("1").headers(Map.of("warren-json", "micronaut"));
+        var marked = new BasicProperties.Builder().type("seen").messageId("1").headers(Map.of("warren-json", "serde"));
 
         send("stacks.events", marked, written(new Seen("A-7", STAY)));
 

@@ -32,6 +32,11 @@ public interface CheckedCodec {
         return false;
     }
 
+    /** Returns whether that mapper is Micronaut Serde, whose JSON Jackson may misread. */
+    default boolean usesSerde() {
+        return false;
+    }
+
     /** Returns the body of a message, or empty if {@link #write} is responsible for it. */
     default Optional<byte[]> writeWithFramework(Object event, boolean isPlain) throws IOException {
         return Optional.empty();

@@ -16,7 +16,7 @@ public record MessageBody(byte[] json, Mapper mapper) {
         /** Warren's default mapper, or any mapper of a released version. */
         UNMARKED,
         APPLICATION,
-        MICRONAUT;
+        SERDE;
 
         public static Mapper of(BasicProperties properties) {
             Object marker = properties.getHeaders() == null
@@ -25,7 +25,7 @@ public record MessageBody(byte[] json, Mapper mapper) {
             if (marker == null) {
                 return UNMARKED;
             }
-            return MICRONAUT.marker().equals(marker.toString()) ? MICRONAUT : APPLICATION;
+            return SERDE.marker().equals(marker.toString()) ? SERDE : APPLICATION;
         }
 
         private String marker() {
