@@ -16,8 +16,8 @@ final class LibraryConfiguration {
     static final Path STARTER_METADATA =
             Path.of("library/spring-boot/src/main/resources/META-INF/spring-configuration-metadata.json");
 
-    private static final Set<String> SPRING_ONLY = Set.of(
-            "warren.console.port", "warren.domain-events", "warren.event-packages", "warren.publishes");
+    private static final Set<String> SPRING_ONLY =
+            Set.of("warren.console.port", "warren.domain-events", "warren.event-packages", "warren.publishes");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private LibraryConfiguration() {}
