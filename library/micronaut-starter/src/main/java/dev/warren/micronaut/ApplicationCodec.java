@@ -3,11 +3,11 @@ package dev.warren.micronaut;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.ForwardingCodec;
 import dev.warren.messaging.encoding.MessageBody;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ record ApplicationCodec(
         CheckedCodec own,
         ApplicationMapper application,
         boolean forOwnEvents,
-        @Nullable CheckedCodec naming) implements CheckedCodec {
+        @Nullable CheckedCodec naming) implements ForwardingCodec {
 
     @Override
     public boolean usesFramework(Type event, boolean isPlain) {
@@ -87,40 +87,5 @@ record ApplicationCodec(
         } catch (IOException e) {
             return e instanceof MisnamedFieldException;
         }
-    }
-
-    @Override
-    public boolean isDefault() {
-        return own.isDefault();
-    }
-
-    @Override
-    public byte[] write(Object event) throws IOException {
-        return own.write(event);
-    }
-
-    @Override
-    public Object read(byte[] json, Type type) throws IOException {
-        return own.read(json, type);
-    }
-
-    @Override
-    public int jacksonVersion(Class<?> event) {
-        return own.jacksonVersion(event);
-    }
-
-    @Override
-    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
-        return own.unwrittenFields(event, type);
-    }
-
-    @Override
-    public List<String> unreadFields(Class<?> event, Class<?> type) {
-        return own.unreadFields(event, type);
-    }
-
-    @Override
-    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
-        return own.cannotCreate(event, type);
     }
 }

@@ -3,12 +3,11 @@ package dev.warren.spring;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
+import dev.warren.messaging.encoding.ForwardingCodec;
 import dev.warren.messaging.encoding.MisnamedFieldException;
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.Message;
@@ -21,7 +20,7 @@ import org.springframework.messaging.support.GenericMessage;
 import org.springframework.util.ClassUtils;
 
 /** Reads the messages of existing queues as a {@code @RabbitListener} would. Warren's codec does everything else. */
-record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements CheckedCodec {
+record ConverterCodec(CheckedCodec own, ApplicationConverter application) implements ForwardingCodec {
 
     /**
      * The converter reads every message, unless Warren's default mapper has written it. The other reader is tried
@@ -131,37 +130,7 @@ record ConverterCodec(CheckedCodec own, ApplicationConverter application) implem
     }
 
     @Override
-    public boolean isDefault() {
-        return own.isDefault();
-    }
-
-    @Override
     public void publishesToExistingExchange(Class<?> event) {
         application.compareFirst(event);
-    }
-
-    @Override
-    public Object read(byte[] json, Type type) throws IOException {
-        return own.read(json, type);
-    }
-
-    @Override
-    public int jacksonVersion(Class<?> event) {
-        return own.jacksonVersion(event);
-    }
-
-    @Override
-    public List<String> unwrittenFields(Class<?> event, Class<?> type) {
-        return own.unwrittenFields(event, type);
-    }
-
-    @Override
-    public List<String> unreadFields(Class<?> event, Class<?> type) {
-        return own.unreadFields(event, type);
-    }
-
-    @Override
-    public Optional<String> cannotCreate(Class<?> event, Class<?> type) {
-        return own.cannotCreate(event, type);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each wrong listener has a package of its own, which only its case adds to the application. */
+/** Each invalid listener is in a separate package, which only its test case adds to the application. */
 public class UnseenListenersTest {
     private static final Map<String, Object> DISABLED = Map.of("warren.enabled", false);
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The JSON of an event, and the mapper that has written it. A marker in the headers tells that to its consumers. */
+/** The JSON of an event, and the mapper that has written it. A header identifies that mapper for consumers. */
 @ApiStatus.Internal
 @SuppressWarnings("ArrayRecordComponent") // it is only passed on, and never compared
 public record MessageBody(byte[] json, Mapper mapper) {
