@@ -384,7 +384,7 @@ tests:
               summary: "order-service may lack events"
               description: >-
                 Its database and its broker have different histories, as after a restore or a deleted queue. Read the
-                entry gap in the health of the service.
+                entry gap or suspectedGap in the health of the service.
               runbook: 'docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted'
   - name: WarrenEdgeUnanswered
     interval: 30s

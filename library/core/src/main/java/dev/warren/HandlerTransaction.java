@@ -26,7 +26,7 @@ record HandlerTransaction(Invocation invocation, Publisher publisher, Sagas saga
 
     @Override
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) throws SQLException {
-        return publisher.checked(connection(), it -> sagas.start(it, saga, data));
+        return publisher.checked(connection(), it -> sagas.start(it, saga, data, invocation));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.batch.Envelopes;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.outbox.Publisher;
@@ -26,6 +27,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the sagas of a service to its engine and its outbox. */
 final class SagaRuntime implements SagaTransactions.Outgoing {
@@ -65,6 +67,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         if (service.sagas.isEmpty()) {
             host.start(service.participant(), service.contract(), handlers);
         } else {
+            host.setRecoveryWarnings(new SagaRecoveryWarnings(engine.programs(), service.events())::of);
             host.start(
                     new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
                     handlers);
@@ -94,14 +97,16 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
     private void publish(Connection transaction, SagaKey from, Envelopes envelopes, PublishedEvent event)
             throws SQLException {
         publisher.publish(
-                transaction,
-                from,
-                message -> envelopes.address(event.sequence(), message),
-                event,
-                host.started()
-                        .flatMap(RunningService::handlers)
-                        .map(Handlers::current)
-                        .orElse(null));
+                transaction, from, message -> envelopes.address(event.sequence(), message), event, handling());
+    }
+
+    /** Returns the call of a handler that this thread is in, or null. */
+    @Nullable
+    Invocation handling() {
+        return host.started()
+                .flatMap(RunningService::handlers)
+                .map(Handlers::current)
+                .orElse(null);
     }
 
     @Override

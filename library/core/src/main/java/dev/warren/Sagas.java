@@ -5,8 +5,10 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Settings;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.handlers.Invocation;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaForecast;
@@ -216,9 +218,13 @@ public final class Sagas {
                 .thenApply(stored -> stored == null ? null : (S) stored.state());
     }
 
-    <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
+    <T> boolean start(Connection transaction, SagaDefinition<T> saga, T data, @Nullable Invocation handling)
+            throws SQLException {
+        SagaOrigin origin = handling == null ? null : handling.origin();
         return transactions()
-                .start(inSchema(transaction), transactions().engine().start(saga.name(), saga.start(data), null));
+                .start(
+                        inSchema(transaction),
+                        transactions().engine().start(saga.name(), saga.start(data), null, origin));
     }
 
     boolean cancel(Connection transaction, SagaDefinition<?> saga, Object key, String reason) throws SQLException {

@@ -168,7 +168,8 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {
-        return publisher.checked(transaction, it -> parts.sagas.operations.start(it, saga, data));
+        return publisher.checked(
+                transaction, it -> parts.sagas.operations.start(it, saga, data, parts.sagas.handling()));
     }
 
     /**

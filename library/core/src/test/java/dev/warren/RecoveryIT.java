@@ -123,7 +123,7 @@ class RecoveryIT {
     }
 
     @Test
-    void a_fail_over_that_leaves_the_markers_equal_recovers_ordered_events_and_sagas_if_the_setting_allows_it()
+    void a_fail_over_that_leaves_the_markers_equal_recovers_ordered_events_and_sagas_only_after_an_approval()
             throws Exception {
         var trip = new Trips.Trip(UUID.randomUUID(), 100, null);
         Supplier<WarrenBuilder> stock = () -> warehouse
@@ -147,8 +147,13 @@ class RecoveryIT {
 
         Warren promoted = warehouse.start(stock.get());
 
+        Gap gap = awaitGap(promoted, Cause.DATABASE_RESTARTED);
+        warehouse.awaitExchanges(3);
+        assertThat(warehouse.done()).containsExactly("shelf 1");
+        assertThat(promoted.health()).doesNotContainKey("gap");
+        promoted.recovery().recover(gap.id(), "alice");
         warehouse.awaitDone(4);
-        warehouse.awaitNoGap(promoted);
+        warehouse.dismissDelivered(promoted);
         assertThat(warehouse.done()).containsExactly("shelf 1", "shelf 2", "shelf 3", "shelf 4");
         assertThat(promoted.sagas().find("trip", trip.id()).orElseThrow().step())
                 .isEqualTo("flight");
@@ -186,7 +191,7 @@ class RecoveryIT {
                 .anyMatch(it -> it.contains("lacks the handler stock/old"))
                 .anyMatch(it -> it.endsWith("erased persons: 1"));
         restored.recovery().recover(gap.id(), "alice");
-        warehouse.awaitNoGap(restored);
+        warehouse.dismissDelivered(restored);
         assertThat(warehouse.done()).containsExactly("Grace");
         assertThat(warehouse.texts("select subject::text from erased_subjects")).containsExactly(erased.toString());
     }
@@ -219,7 +224,7 @@ class RecoveryIT {
         Warren repaired = warehouse.start(administered);
 
         warehouse.awaitDone(2);
-        warehouse.awaitNoGap(repaired);
+        warehouse.dismissDelivered(repaired);
         assertThat(warehouse.done()).containsExactly("queued", "unrouted");
     }
 
@@ -236,7 +241,7 @@ class RecoveryIT {
 
         Warren restored = warehouse.start(warehouse.stock());
 
-        assertThat(awaitGap(restored, Cause.NEW_BROKER).missing()).isOne();
+        assertThat(awaitGap(restored, Cause.MARKER_LOST).missing()).isOne();
         warehouse.awaitExchanges(5);
         assertThat(warehouse.done()).isEmpty();
         warehouse.execute("update warren_markers set ignored_until = now()");
@@ -303,6 +308,6 @@ class RecoveryIT {
         warehouse.execute("delete from warren_pauses");
         warehouse.awaitNoGap(moved);
         assertThat(warehouse.texts("select gap_cause from warren_markers")).containsOnlyNulls();
-        assertThat(second.health()).doesNotContainKeys("gap", "recovery");
+        assertThat(second.health()).doesNotContainKeys("gap", "suspectedGap", "recovery");
     }
 }

@@ -139,8 +139,7 @@ class RecoveryWithOtherFeaturesIT {
                 reporting().handler("added", Arrived.class, it -> it.transactional((event, transaction) -> {})));
         warehouse.awaitDone(1);
         restored.recovery().recover(awaitGap(restored, Cause.RESTORED).id(), "alice");
-        warehouse.awaitNoGap(restored);
-
+        warehouse.dismissDelivered(restored);
         assertThat(warehouse.done()).containsExactlyInAnyOrder("pending", "later");
     }
 
@@ -170,6 +169,7 @@ class RecoveryWithOtherFeaturesIT {
         backup.restore(warehouse.database);
 
         Warren restored = warehouse.start(stock.get());
+        restored.recovery().recover(awaitGap(restored, Cause.RESTORED).id(), "bob");
         warehouse.awaitNoGap(restored);
         restored.deadLetters().redrive(Filter.PARKED, false, "bob");
         warehouse.awaitDone(1);
@@ -192,12 +192,11 @@ class RecoveryWithOtherFeaturesIT {
         before.close();
         backup.restore(warehouse.database);
         Warren restored = warehouse.start(reporting());
-        Gap gap = awaitGap(restored, Cause.RESTORED);
+        awaitGap(restored, Cause.RESTORED);
 
-        warehouse.execute("update warren_markers set gap_offset = 0");
-        restored.recovery().recover(gap.id(), "alice");
+        warehouse.execute("update warren_markers set gap_offset = 0, gap_approved_by = 'alice'");
 
-        warehouse.awaitNoGap(restored);
+        warehouse.dismissDelivered(restored);
         assertThat(warehouse.done()).containsExactly("rest");
     }
 
@@ -217,7 +216,7 @@ class RecoveryWithOtherFeaturesIT {
                                 .transactional((event, transaction) -> Workshop.store(transaction, event.pallet()))));
 
         warehouse.awaitDone(1);
-        warehouse.awaitNoGap(after);
+        warehouse.dismissDelivered(after);
         assertThat(warehouse.done()).containsExactly("queued");
     }
 

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -114,8 +115,23 @@ final class Warehouse implements AutoCloseable {
     }
 
     static Gap awaitGap(Warren warren, Gap.Cause cause) throws Exception {
-        await().until(() -> String.valueOf(warren.health().get("gap")), it -> it.startsWith(cause.name()));
+        String key = cause == Gap.Cause.MARKER_LOST || cause == Gap.Cause.DATABASE_RESTARTED ? "suspectedGap" : "gap";
+        await().until(() -> String.valueOf(warren.health().get(key)), it -> it.startsWith(cause.name()));
         return warren.recovery().gap().orElseThrow();
+    }
+
+    /** Expects that the gap stays open after its delivery, dismisses it, and returns its last report. */
+    Gap dismissDelivered(Warren warren) throws Exception {
+        await().until(() -> !texts(
+                        "select gap_id from warren_markers where gap_offset >= 0 and gap_approved_by is null")
+                .isEmpty());
+        warren.awaitIdle(Await.LIMIT);
+        awaitExchanges(2);
+        Gap gap = warren.recovery().gap().orElseThrow();
+
+        assertThat(warren.recovery().dismiss(gap.id(), "alice")).isTrue();
+        awaitNoGap(warren);
+        return gap;
     }
 
     /** Also waits for the end of a suspicion, which health does not show. */

@@ -37,10 +37,17 @@ final class BulkRoutes {
                     "GET dead-letters/redrives/{id}",
                     call -> call.warren().deadLetters().findRedrive(call.id())));
 
-    record ForecastView(long matching, long handled, Map<String, Long> failing, long skipped, String summary) {
+    record ForecastView(
+            long matching,
+            long handled,
+            Map<String, Long> failing,
+            long skipped,
+            List<String> warnings,
+            String summary) {
 
         static ForecastView of(Forecast it) {
-            return new ForecastView(it.matching(), it.handled(), it.failing(), it.skipped(), it.toString());
+            return new ForecastView(
+                    it.matching(), it.handled(), it.failing(), it.skipped(), it.warnings(), it.toString());
         }
     }
 

@@ -256,7 +256,11 @@ class ConsolePageIT {
         confirm();
         see("li:has-text('Recovered by baker')");
         await().until(() -> bakery.texts("select message_id from inbox").contains(loaf)
-                && !bakery.warren.health().containsKey("gap"));
+                && bakery.warren
+                        .recovery()
+                        .gap()
+                        .map(it -> it.approvedBy() == null)
+                        .orElse(true));
 
         String other = loseLoaf();
         act("Dismiss");

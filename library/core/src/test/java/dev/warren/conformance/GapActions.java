@@ -12,6 +12,7 @@ import dev.warren.conformance.Parcels.Parcel;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,15 +63,26 @@ record GapActions(FeatureSet features, ParcelSystem system, Expectations expecta
     /** Returns the number of missing events that the operator has approved. */
     private long recover() throws Exception {
         var approved = new AtomicLong();
+        var approvedGaps = new HashSet<UUID>();
         expectations.operator().await("the gap closes", () -> {
             if (!"up".equals(system.consumers.last().health().get("broker"))) {
                 return false;
             }
             Gap gap = recovery().gap().orElse(null);
-            if (gap != null && gap.approvedBy() == null && recovery().recover(gap.id(), Operator.NAME)) {
+            if (gap == null || gap.approvedBy() != null) {
+                return gap == null;
+            }
+            if (approvedGaps.contains(gap.id())) {
+                assertThat(gap.unknown())
+                        .as("why the gap is open after its recovery")
+                        .isNotEmpty();
+                return recovery().dismiss(gap.id(), Operator.NAME);
+            }
+            if (recovery().recover(gap.id(), Operator.NAME)) {
+                approvedGaps.add(gap.id());
                 approved.addAndGet(gap.missing());
             }
-            return gap == null;
+            return false;
         });
         return approved.get();
     }

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,6 +38,14 @@ public record TestDatabase(String name, String jdbcUrl, String user, String owne
         String owner = name + "_owner";
         server.createDatabase(name, new DatabaseRole(owner, password), new DatabaseRole(name, password));
         CreatedDatabases.add(server, name);
+        try (var connection = server.connectAsSuperuser("postgres");
+                var statement = connection.createStatement()) {
+            // Otherwise a service reports it as restored on a virtual host that an earlier test has used.
+            statement.execute("alter database %s set warren.disposable = on".formatted(name));
+        } catch (SQLException e) {
+            throw new LocalException(
+                    "DATABASE_NOT_CREATED", "could not configure database %s: %s".formatted(name, e.getMessage()), e);
+        }
         return new TestDatabase(name, server.jdbcUrl(name), name, owner, password);
     }
 

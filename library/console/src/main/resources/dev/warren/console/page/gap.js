@@ -5,7 +5,7 @@ import {absolute, brief, number, plural} from "./format.js";
 import {icon} from "./icons.js";
 import {button, card, detail, facts, forecastWarning, notice} from "./parts.js";
 
-/** Returns the card for the text that health has under `gap`. */
+/** Returns the card for the text that health has under `gap` or `suspectedGap`. */
 export const gapCard = (source, summary, mayChange) => card("Events may be missing",
   h("ul", {class: "rows"}, h("li", {class: "bad"}, icon("alert"), h("div", null, summary,
     mayChange && detail(forecastWarning("each of the first missing events"))))),
@@ -44,8 +44,8 @@ async function recover(source) {
 async function dismiss(source) {
   const gap = await source.find();
   ask({
-    title: `Give up ${plural(gap.missing, "missing event")}?`,
-    text: "No later recovery delivers them.",
+    title: gap.missing > 0 ? `Give up ${plural(gap.missing, "missing event")}?` : "Close this gap?",
+    text: gap.missing > 0 ? "No later recovery delivers them." : "The journal has no missing event.",
     fields: details(gap),
     confirm: "Dismiss",
     danger: true,
@@ -62,7 +62,7 @@ const details = (gap) => [
   gap.unknown.length > 0 && notice("warn", h("ul", null, gap.unknown.map((it) => h("li", null, it)))),
 ];
 
-const forecast = ({matching, handled, failing, skipped}) => notice(handled === matching ? "good" : "warn",
+const forecast = ({matching, handled, failing, skipped, warnings}) => notice(handled === matching && warnings.length === 0 ? "good" : "warn",
   h("strong", null, `${number(handled)} of the first ${number(matching)} would be handled`),
   h("ul", null,
     Object.entries(failing).map(([reason, count]) => h("li", null, `${number(count)} would fail: ${brief(reason)}`)),

@@ -7,7 +7,7 @@ import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js"
 import {queueTable, waitingIn} from "./queues.js";
 import {recentRate, series} from "./rates.js";
 
-const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "gap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
+const NOT_COMPONENTS = new Set(["outbox", "outboxPending", "deadLetters", "handlers", "queueGap", "gap", "suspectedGap", "oldestWorkSeconds", "rateLimits", "circuitBreakers"]);
 const WORK = {unsent: "Unsent events", retries: "Overdue retries", due: "Deadlines and recurring events", held: "Held events", backlog: "Next message of a queue"};
 const DEEP_QUEUE = 1000;
 
@@ -33,7 +33,8 @@ export function overviewView(source, {link, mayChange}) {
     load: async () => (await Promise.all([source.overview(), loadActivity()]))[0],
     render(overview) {
       const problems = attention(overview, link);
-      const healthy = components(overview.health).every((it) => it.up) && !overview.health.gap && openBreakers(overview.health).length === 0;
+      const gap = overview.health.gap ?? overview.health.suspectedGap;
+      const healthy = components(overview.health).every((it) => it.up) && !gap && openBreakers(overview.health).length === 0;
       return [
         heading("Overview", {
           about: "Health and rates of this instance. Queues, outbox and dead letters are those of the whole service.",
@@ -42,9 +43,9 @@ export function overviewView(source, {link, mayChange}) {
         figures(overview),
         h("div", {class: "columns"},
           h("div", {class: "stack"},
-            overview.health.gap && gapCard(source.gap, overview.health.gap, mayChange),
+            gap && gapCard(source.gap, gap, mayChange),
             card("Needs attention", problems.length ? h("ul", {class: "rows"}, problems)
-              : empty(overview.health.gap ? "Nothing else needs attention" : "Nothing needs attention", "No outage, dead letter, paused handler or parked saga.")),
+              : empty(gap ? "Nothing else needs attention" : "Nothing needs attention", "No outage, dead letter, paused handler or parked saga.")),
             card("Queues", queueTable(overview.queues))),
           h("div", {class: "stack"},
             card("Health", health(overview.health)),

@@ -84,6 +84,14 @@ final class BarrierRound {
         return Optional.empty();
     }
 
+    /** Makes the round wait for the messages that arrive until now as well. */
+    void restart(String reason) {
+        awaited = machine.now();
+        result = null;
+        awaitsCopies = false;
+        obstacle = reason;
+    }
+
     Unfinished unfinished() {
         return new Unfinished(
                 Unfinished.Kind.DUE,

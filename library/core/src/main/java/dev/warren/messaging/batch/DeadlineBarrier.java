@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +55,7 @@ final class DeadlineBarrier {
     private final Resources resources;
     private final Deliveries deliveries;
     private final QueueProbe probe;
+    private final Predicate<String> awaitsRecovery;
     private final Map<String, QueueProgress> queues = new HashMap<>();
     private final Map<String, Set<QueueProgress>> queuesByHandler = new HashMap<>();
     private final Map<String, BarrierRound> rounds = new ConcurrentHashMap<>();
@@ -61,8 +63,18 @@ final class DeadlineBarrier {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private volatile boolean isStopped;
 
-    /** Call it when the deliveries have all their routes. */
-    DeadlineBarrier(Participant service, Resources resources, Deliveries deliveries, OpenDeliveries open) {
+    /**
+     * Call it when the deliveries have all their routes.
+     *
+     * @param awaitsRecovery whether a saga's queue lacks events that a recovery may deliver
+     */
+    DeadlineBarrier(
+            Participant service,
+            Resources resources,
+            Deliveries deliveries,
+            OpenDeliveries open,
+            Predicate<String> awaitsRecovery) {
+        this.awaitsRecovery = awaitsRecovery;
         this.service = service;
         this.resources = resources;
         this.deliveries = deliveries;
@@ -160,11 +172,17 @@ final class DeadlineBarrier {
             deliveries.acknowledge();
         }
         wanted.forEach(it -> attempt(it::advance));
-        rounds.forEach((handler, round) -> attempt(() -> round.advance().ifPresent(time -> {
-            rounds.remove(handler);
-            handledUntil.accept(handler, time);
-            round.queues.forEach(this::reportSilence);
-        })));
+        rounds.forEach((handler, round) -> {
+            if (!handler.equals(DECIDER) && round.queues.stream().anyMatch(it -> awaitsRecovery.test(it.queue))) {
+                round.restart("the recovery or dismissal of missing events");
+                return;
+            }
+            attempt(() -> round.advance().ifPresent(time -> {
+                rounds.remove(handler);
+                handledUntil.accept(handler, time);
+                round.queues.forEach(this::reportSilence);
+            }));
+        });
     }
 
     private interface Step {

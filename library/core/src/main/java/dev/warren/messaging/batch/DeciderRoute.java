@@ -8,6 +8,7 @@ import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.consume.ReturningMessage;
 import dev.warren.messaging.consume.Route;
 import dev.warren.messaging.consume.SagaEvent;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.events.EventScope;
 import dev.warren.messaging.events.Heard;
 import dev.warren.messaging.inbox.Recipient;
@@ -61,7 +62,8 @@ record DeciderRoute<I, S>(
         try {
             Object event = recipient.name() == null
                     ? heard.event()
-                    : new SagaEvent(recipient.name(), heard.event(), cause(incoming), intercepted);
+                    : new SagaEvent(
+                            recipient.name(), heard.event(), cause(incoming), intercepted, SagaOrigin.of(incoming));
             I input = transaction.service().decider().toInput(event, heard.sequence());
             return Optional.of(new Arrival.Event<>(
                     incoming,

@@ -50,6 +50,13 @@ public final class Bindings implements Upkeep {
         List<String> declareMissing(Connection connection) throws IOException;
     }
 
+    /** A further check that runs at each interval. */
+    @ApiStatus.Internal
+    public interface Check {
+        void run(Connection connection) throws IOException, InterruptedException;
+    }
+
+    private volatile Check check = connection -> {};
     private final Participant participant;
     private final ManagementApi management;
     private final Duration interval;
@@ -113,6 +120,11 @@ public final class Bindings implements Upkeep {
     @ApiStatus.Internal
     public ManagementApi management() {
         return management;
+    }
+
+    @ApiStatus.Internal
+    public void alsoCheck(Check further) {
+        check = further;
     }
 
     public void measure(MeterRegistry meters) {
@@ -252,6 +264,7 @@ public final class Bindings implements Upkeep {
             allThereAt = looked;
         });
         requireSameQueue(participant.queue());
+        check.run(channel.getConnection());
     }
 
     private void tell(Set<Binding> missing) {

@@ -15,4 +15,5 @@ public record SagaEvent(
         String handler,
         Object event,
         @Nullable String causationId,
-        @Nullable MessageMetadata intercepted) {}
+        @Nullable MessageMetadata intercepted,
+        @Nullable SagaOrigin origin) {}

@@ -29,10 +29,16 @@ import org.jetbrains.annotations.ApiStatus;
  * @param failing the number that would fail again, by failure reason
  * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back,
  *     or because they are events that the broker refused
+ * @param warnings what a recovery would repeat, as sentences; empty for a redrive
  * @since 0.1.0
  */
 @API(status = STABLE)
-public record Forecast(long matching, Map<String, Long> failing, long skipped) {
+public record Forecast(long matching, Map<String, Long> failing, long skipped, List<String> warnings) {
+
+    /** Creates a forecast without warnings. */
+    public Forecast(long matching, Map<String, Long> failing, long skipped) {
+        this(matching, failing, skipped, List.of());
+    }
 
     /** Creates a forecast in which no dead letters were skipped. */
     public Forecast(long matching, Map<String, Long> failing) {
@@ -72,6 +78,7 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped) {
             words.append("; %s skipped because their handler is non-transactional or they were never published"
                     .formatted(skipped));
         }
+        warnings.forEach(it -> words.append(". ").append(it));
         return words.toString();
     }
 

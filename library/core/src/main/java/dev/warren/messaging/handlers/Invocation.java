@@ -3,6 +3,7 @@ package dev.warren.messaging.handlers;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.MessageMetadata;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.outbox.Cause;
@@ -11,6 +12,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.UUID;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a handler for one event. */
@@ -39,6 +41,11 @@ public final class Invocation implements Cause {
     @Override
     public UUID messageId() {
         return task.event().id();
+    }
+
+    @ApiStatus.Internal
+    public SagaOrigin origin() {
+        return SagaOrigin.of(task.incoming());
     }
 
     public MessageMetadata message() {

@@ -3,6 +3,7 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.journal.JournalScan;
@@ -79,6 +80,7 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
     Message message() {
         var headers = new HashMap<>(Headers.of(entry.properties()));
         headers.remove(JournalScan.OFFSET);
+        headers.put(SagaOrigin.RECOVERED, true);
         var properties = entry.properties().builder().headers(headers).build();
         return FailedMessages.forwarded(
                 subscriber.recipient(),

@@ -7,9 +7,11 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.journal.JournalScan;
 import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +53,10 @@ final class Comparison {
 
     private final RecoveryContext context;
     private final MarkerRow row;
+    private final OpenGap gap;
     private final JournalPart part;
+    private final @Nullable Marker marker;
+    private final Set<String> unseenTypes;
     private final Privacy privacy;
     private final EventMessages<?> messages;
     private final Subscriptions stored;
@@ -62,7 +68,10 @@ final class Comparison {
     private final @Nullable UndoneWork undone;
     private final Tally tally = new Tally();
 
-    Comparison(RecoveryContext context, MarkerRow row, JournalPart part) throws SQLException {
+    /** @param marker the last one that this instance has sent, or null */
+    Comparison(RecoveryContext context, MarkerRow row, JournalPart part, @Nullable Marker marker) throws SQLException {
+        this.marker = marker;
+        gap = Objects.requireNonNull(row.gap());
         this.context = context;
         this.row = row;
         this.part = part;
@@ -72,14 +81,12 @@ final class Comparison {
                 context.database(),
                 it -> Subscriptions.read(it, context.service().name()));
         known = new KnownEvents(context.service(), context.database());
-        byType = context.subscribers().stream()
-                .filter(it -> row.gap() == null || row.gap().includes(it))
-                .collect(Collectors.groupingBy(Subscriber::type));
+        byType = context.subscribers().stream().filter(gap::includes).collect(Collectors.groupingBy(Subscriber::type));
+        unseenTypes = new TreeSet<>(byType.keySet());
+        unseenTypes.removeAll(context.unjournalled());
         boolean consumesOwnEvents =
                 !Collections.disjoint(byType.keySet(), context.contract().types());
-        undone = consumesOwnEvents && row.gap() != null && row.gap().isUndone()
-                ? new UndoneWork(context, stored, row.gap().noticedAt())
-                : null;
+        undone = consumesOwnEvents && gap.isUndone() ? new UndoneWork(context, stored, gap.noticedAt()) : null;
         Instant now = context.clock().instant();
         context.subscribers().forEach(it -> since.put(it, stored.since(it).orElse(now)));
     }
@@ -100,16 +107,49 @@ final class Comparison {
 
     /** Returns false if the sink has ended it. */
     boolean run(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
-        Instant start = start();
         Limitations.describe(context, row, stored, tally);
-        Optional.ofNullable(part.problem()).ifPresent(tally::unknown);
         if (!known.hasAllRetries()) {
             tally.unknown(
                     "More than %s retries are waiting, so some count as missing".formatted(KnownEvents.MOST_RETRIES));
         }
-        if (part.end() < 0) {
+        if (part.problem() != null) {
+            tally.lacksPeriod(part.problem());
             return true;
         }
+        if (part.end() < 0) {
+            checkBeginning(0);
+        } else if (!scan(afterOffset, sink)) {
+            return false;
+        }
+        if (!unseenTypes.isEmpty()) {
+            tally.unknown(
+                    "The journal has no event of %s in this period. Either none was published, or it did not keep them"
+                            .formatted(String.join(", ", unseenTypes)));
+        }
+        return true;
+    }
+
+    /** To be called if the journal has no entry from before the gap's period. */
+    private void checkBeginning(long oldest) throws IOException {
+        Instant needed = Collections.max(List.of(row.completeUntil(), expectedSince()));
+        var witnesses = new QueueWitnesses(context.broker(), context.service().name());
+        if (oldest > 0) {
+            tally.lacksPeriod(
+                    "The journal has dropped its entries before offset %s, so older missing events are unknown"
+                            .formatted(oldest));
+        } else if (gap.broker() == null
+                && !byType.isEmpty()
+                && ((marker != null && marker.journalSince().isAfter(needed))
+                        || witnesses.find(Set.of(Definitions.JOURNAL)).isEmpty())) {
+            tally.lacksPeriod("The journal may have been deleted since %s, so events before its first entry are unknown"
+                    .formatted(needed.truncatedTo(ChronoUnit.SECONDS)));
+        }
+    }
+
+    private boolean scan(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
+        // The queues on the old broker say nothing about the journal of the new one.
+        Instant complete = gap.broker() == null ? row.completeUntil() : Instant.EPOCH;
+        Instant start = Collections.max(List.of(complete, expectedSince().minus(MarkerTable.MARGIN)));
         findErasures(start);
         long oldest = JournalScan.first(context.broker());
         var batch = new ArrayList<Candidate>();
@@ -117,11 +157,10 @@ final class Comparison {
         try (var scan = new JournalScan(context.broker(), start, part.end())) {
             for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
                 long offset = JournalScan.offset(entry);
-                if (offset == oldest && oldest > 0) {
-                    tally.unknown(
-                            "The journal has dropped its entries before offset %s, so older missing events are unknown"
-                                    .formatted(oldest));
+                if (offset == oldest) {
+                    checkBeginning(oldest);
                 }
+                unseenTypes.remove(entry.envelope().getRoutingKey());
                 // Entries that are already delivered can be the causes of later ones.
                 if ((offset > afterOffset || undone != null) && addCandidates(entry, batch)) {
                     bytes += entry.body().length;
@@ -139,13 +178,10 @@ final class Comparison {
         return part.end() <= afterOffset || sink.accept(compare(batch, part.end()));
     }
 
-    private Instant start() {
+    private Instant expectedSince() {
         Instant earliest =
                 since.values().stream().min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
-        Instant relevant = Collections.max(List.of(earliest, ignoredUntil())).minus(MarkerTable.MARGIN);
-        // The queues on the old broker say nothing about the journal of the new one.
-        boolean isNewJournal = row.gap() != null && row.gap().broker() != null;
-        return Collections.max(List.of(isNewJournal ? Instant.EPOCH : row.completeUntil(), relevant));
+        return Collections.max(List.of(earliest, ignoredUntil()));
     }
 
     private Instant ignoredUntil() {
@@ -228,14 +264,18 @@ final class Comparison {
             // A saga sends its command again with the same id, which must not look handled.
             if (event.id().version() != SAGA_COMMAND) {
                 batch.omitted().add(event);
-                tally.undone();
+                tally.undone(event.subscriber());
             }
             return;
         }
         if (undone != null && event.isPublishedBy(context.service())) {
-            tally.unknown(("The service has published missing events of type %s itself. If its database was restored,"
-                            + " those from after the backup describe lost work")
-                    .formatted(event.subscriber().type()));
+            tally.warnings()
+                    .add(("The service has published missing events of type %s itself. If its database was restored,"
+                                    + " those from after the backup describe lost work")
+                            .formatted(event.subscriber().type()));
+        }
+        if (gap.isUndone()) {
+            tally.warnings().addAll(context.warnings().apply(event.subscriber()));
         }
         tally.missing(event.subscriber(), time);
         batch.missing().add(event);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param last the time of the newest missing event, or null if none is missing
  * @param queued how many of the missing events may only be waiting in a queue; it does not include those that the
  *     instances have received and not handled yet, which count as missing too
- * @param unknown what the comparison could not establish, as sentences; empty if it is complete
+ * @param unknown what the comparison could not establish, and what a recovery would leave out or repeat, as sentences
  * @param approvedBy who has approved the delivery that is in progress, or null if none is
  * @since 0.1.0
  */
@@ -38,7 +38,7 @@ public record Gap(
         List<String> unknown,
         @Nullable String approvedBy) {
 
-    /** Why events may be missing. If there are several causes, a gap has the last one in this order. */
+    /** Why events may be missing. Of several causes, a gap has the last in this order that is not a suspicion, if any. */
     public enum Cause {
         /** An operator has called {@link Recovery#suspect}. */
         REQUESTED("an operator has requested a comparison with the journal"),
@@ -50,12 +50,31 @@ public record Gap(
         RESTORED("the database lacks work that the broker has seen, as after a restore, a fail-over or the use of a"
                 + " copy"),
         /** Instances with another database have consumed the service's queues. */
-        SHARED_QUEUE("instances with another database consume the service's queues, or have done so; stop those");
+        SHARED_QUEUE("instances with another database consume the service's queues, or have done so; stop those"),
+        /** Events look missing after a restart of the database. Another instance may only be handling them slowly. */
+        DATABASE_RESTARTED(
+                "events look missing since the database was restarted or moved, although they may only be in progress"),
+        /** The marker is gone although the queues remain. */
+        MARKER_LOST(
+                "the broker has the service's queues but not its marker, as after a purge, a TTL or an import of definitions");
 
         private final String description;
 
         Cause(String description) {
             this.description = description;
+        }
+
+        /** Returns whether a loss is only suspected. Warren then delivers nothing without an operator's approval. */
+        public boolean isSuspicion() {
+            return weight() <= REQUESTED.weight();
+        }
+
+        int weight() {
+            return switch (this) {
+                case DATABASE_RESTARTED -> -2;
+                case MARKER_LOST -> -1;
+                case REQUESTED, QUEUE_REPLACED, NEW_BROKER, RESTORED, SHARED_QUEUE -> ordinal();
+            };
         }
 
         /** Returns the cause as a clause for people. */

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -26,16 +25,16 @@ final class GapDelivery implements Comparison.Sink {
     private static final int MOST_UNSENT = 4_000;
 
     private final RecoveryContext context;
-    private final UUID gap;
+    private final OpenGap gap;
     private final CompletableFuture<?> stopping;
     private final Outbox outbox = new Outbox();
     private long offset;
     private long delivered;
 
-    GapDelivery(RecoveryContext context, MarkerRow.OpenGap gap, CompletableFuture<?> stopping) {
+    GapDelivery(RecoveryContext context, OpenGap gap, CompletableFuture<?> stopping) {
         this.stopping = stopping;
         this.context = context;
-        this.gap = gap.id();
+        this.gap = gap;
         offset = gap.offset();
     }
 
@@ -61,15 +60,15 @@ final class GapDelivery implements Comparison.Sink {
             return false;
         }
         context.relay().accept(stored.get());
-        offset = batch.offset();
+        offset = gap.approvedBy() == null ? offset : batch.offset();
         delivered += batch.missing().size();
         return true;
     }
 
     /** Returns empty if another instance is ahead, or if the gap has changed. */
     private Optional<List<Message>> store(Connection transaction, Comparison.Batch batch) throws SQLException {
-        var open = context.table().lock(transaction).gap();
-        if (open == null || !open.id().equals(gap) || open.offset() != offset) {
+        var open = context.table().lock(transaction, gap.id());
+        if (open == null || open.state() != gap.state() || open.offset() != offset) {
             return Optional.empty();
         }
         Instant now = context.clock().instant();
@@ -82,7 +81,9 @@ final class GapDelivery implements Comparison.Sink {
             messages.addAll(order.release(transaction, List.of(it.id())));
         }
         outbox.insert(transaction, messages, now);
-        context.table().delivered(transaction, gap, batch.offset());
+        if (gap.approvedBy() != null) {
+            context.table().set(transaction, "gap_offset = ?", batch.offset());
+        }
         return Optional.of(messages);
     }
 }

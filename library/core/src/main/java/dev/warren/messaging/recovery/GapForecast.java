@@ -5,7 +5,9 @@ import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.Message;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -39,7 +41,8 @@ final class GapForecast implements Comparison.Sink {
             Forecast.outcome(trial.of(tried.subList(from, Math.min(tried.size(), from + AT_ONCE))))
                     .forEach(reason -> failing.merge(reason, 1L, Long::sum));
         }
-        return matching < MOST_EVENTS;
+        // Later events can add warnings.
+        return true;
     }
 
     private DeadLetter letter(Candidate event) {
@@ -60,7 +63,7 @@ final class GapForecast implements Comparison.Sink {
                 message.body().length);
     }
 
-    Forecast result() {
-        return new Forecast(matching, Collections.unmodifiableMap(failing), skipped);
+    Forecast result(Collection<String> warnings) {
+        return new Forecast(matching, Collections.unmodifiableMap(failing), skipped, List.copyOf(warnings));
     }
 }

@@ -4,6 +4,7 @@ import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.recovery.Gap.Cause;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,6 +32,9 @@ public final class GapWatch {
     private static final int QUICK_ATTEMPTS = 10;
     private static final Duration AT_STOP = Duration.ofSeconds(2);
 
+    /** How long deadlines wait for the first exchange of the markers, which would show a restore. */
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(30);
+
     /** Other parts report a short outage. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(50);
 
@@ -47,9 +51,10 @@ public final class GapWatch {
     private final Thread thread = Waits.thread("recovery", this::run);
 
     private volatile @Nullable MarkerExchange exchange;
-    private volatile MarkerRow.@Nullable OpenGap gap;
+    private volatile @Nullable OpenGap gap;
     private volatile @Nullable GapResolver resolver;
     private volatile @Nullable String problem;
+    private volatile long firstCheckUntil = System.nanoTime();
     private boolean isRegistered;
     private long exchangeAt = System.nanoTime();
 
@@ -62,13 +67,16 @@ public final class GapWatch {
         Gauge.builder(
                         "warren.recovery.missing",
                         this,
-                        it -> it.report().map(Gap::missing).orElse(0L))
+                        it -> it.cause() == null
+                                ? 0
+                                : it.report().map(Gap::missing).orElse(0L))
                 .description("Events that the journal has and the service lacks, at the last comparison of a gap")
                 .register(meters);
     }
 
     /** Call it when the tables exist and the database's time is known. */
     public void start() {
+        firstCheckUntil = System.nanoTime() + FIRST_CHECK.toNanos();
         exchange = new MarkerExchange(context);
         thread.start();
     }
@@ -129,6 +137,7 @@ public final class GapWatch {
         }
         if (System.nanoTime() - exchangeAt >= 0) {
             observe(markers.run());
+            firstCheckUntil = System.nanoTime();
             exchangeAt = System.nanoTime() + context.settings().interval().toNanos();
         }
         GapResolver due = resolver;
@@ -151,33 +160,63 @@ public final class GapWatch {
     private void observe(@Nullable MarkerRow row) {
         var before = gap;
         var open = row == null ? null : row.gap();
-        if (open == null || before == null || resolver == null || !open.id().equals(before.id()) || !canResolve(open)) {
-            resolver = open == null || !canResolve(open) ? null : new GapResolver(context, open.id(), stopping);
+        if (open == null || !canResolve(open)) {
+            resolver = null;
+        } else if (before == null || resolver == null || !open.id().equals(before.id())) {
+            resolver = new GapResolver(context, Objects.requireNonNull(exchange), open.id(), stopping);
         }
         gap = open;
         if (open == null) {
             return;
         }
-        if (open.approvedBy() != null && (before == null || before.approvedBy() == null)) {
+        if (before == null ? open.approvedBy() != null : before.state() != open.state()) {
             changed();
         }
-        Cause cause = open.cause();
-        if (cause != null && (before == null || before.cause() != cause)) {
+        if (open.isReported() && (before == null || !before.isReported() || before.cause() != open.cause())) {
             log.warn(
-                    "{} may lack events of queue {}, because {}. Health shows the comparison with the journal under"
-                            + " \"gap\". {}",
+                    "{} may lack events of queue {}, because {}. Health shows the comparison with the journal under \"{}\". {}",
                     context.service().name(),
                     context.service().queue(),
-                    cause.description(),
-                    cause == Cause.NEW_BROKER
-                            ? "Messages that only the old broker has cannot be recovered from this one"
-                            : "Unless the gap closes, recover or dismiss it in the console or with Warren.recovery()");
+                    open.cause().description(),
+                    healthKey(open.cause()),
+                    nextStep());
         }
     }
 
-    boolean canResolve(MarkerRow.OpenGap open) {
+    private static String healthKey(Cause cause) {
+        return cause.isSuspicion() && cause != Cause.REQUESTED ? "suspectedGap" : "gap";
+    }
+
+    private String nextStep() {
+        return Schema.of(context.database())
+                .resolve(
+                        "Recover missing events in the console or with Warren.recovery(). If no more are needed, as with a new"
+                                + " database in development, dismiss the gap there, or run:"
+                                + " update /*warren.*/warren_markers set ignored_until = now()");
+    }
+
+    @Nullable
+    Marker marker() {
         MarkerExchange markers = exchange;
-        return markers != null && markers.canResolve(open);
+        return markers == null ? null : markers.latest();
+    }
+
+    /** Returns whether this instance's broker has the journal in which the gap's events are. */
+    boolean canResolve(OpenGap open) {
+        Marker marker = marker();
+        return open.broker() == null || (marker != null && open.broker().equals(marker.broker()));
+    }
+
+    /** Returns whether the deadlines of a queue's saga must wait, because a restore may have undone its replies. */
+    public boolean holdsDeadlines(String queue) {
+        if (problem == null && System.nanoTime() - firstCheckUntil < 0) {
+            return true;
+        }
+        OpenGap open = gap;
+        GapResolver current = resolver;
+        return open != null
+                && (open.cause() == Cause.RESTORED || open.cause() == Cause.SHARED_QUEUE)
+                && (current == null || current.mayLack(queue));
     }
 
     private void failed(Exception e, boolean hasLasted) {
@@ -201,14 +240,14 @@ public final class GapWatch {
 
     private @Nullable Cause cause() {
         var open = gap;
-        return open == null ? null : open.cause();
+        return open == null || !open.isReported() ? null : open.cause();
     }
 
     private Optional<Gap> report() {
         return Optional.ofNullable(resolver).map(GapResolver::report);
     }
 
-    /** Adds the keys {@code gap} and {@code recovery} if there is something to report. */
+    /** Adds the keys {@code gap}, {@code suspectedGap} and {@code recovery} if there is something to report. */
     public void describe(Map<String, Object> health) {
         Cause cause = cause();
         if (cause != null) {
@@ -218,7 +257,7 @@ public final class GapWatch {
                     .map(GapResolver::failure)
                     .map(it -> ". The last comparison failed: " + it)
                     .orElse("");
-            health.put("gap", summary + failure);
+            health.put(healthKey(cause), summary + failure + ". " + nextStep());
         }
         Optional.ofNullable(problem).ifPresent(it -> health.put("recovery", it));
     }

@@ -1,9 +1,7 @@
 package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.broker.BrokerTrouble;
-import dev.warren.messaging.broker.Sight;
 import dev.warren.messaging.journal.JournalScan;
-import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,7 @@ record JournalPart(long end, @Nullable String problem) {
             return new JournalPart(-1, null);
         }
         try {
-            if (!context.expectsJournal()
-                    && Sight.ofQueue(context.broker(), Definitions.JOURNAL).outcome() != Sight.Outcome.THERE) {
+            if (!context.topology().journal() && !context.hasJournal()) {
                 return new JournalPart(-1, "The journal is off, so the missing events are unknown");
             }
             return new JournalPart(JournalScan.end(context.broker()), null);

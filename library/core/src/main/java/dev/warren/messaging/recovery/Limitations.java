@@ -16,6 +16,12 @@ final class Limitations {
     static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Tally tally)
             throws SQLException {
         Participant service = context.service();
+        if (row.gap() != null
+                && row.gap().broker() != null
+                && !service.consumes().isEmpty()) {
+            tally.lacksPeriod(
+                    "If the broker was replaced or has lost its data, the events that were still waiting there are unknown");
+        }
         var unjournalled = new TreeSet<>(service.consumes());
         unjournalled.removeIf(
                 it -> !context.unjournalled().contains(it) && !service.routes().hasSource(it));

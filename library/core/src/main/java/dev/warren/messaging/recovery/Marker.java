@@ -1,6 +1,7 @@
 package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -12,10 +13,13 @@ import org.jetbrains.annotations.ApiStatus;
  * The broker's half of the marker.
  *
  * @param broker the same in all markers since the broker has had one
+ * @param journalSince from this time on, the journal is known not to have been deleted
  * @param consumed what the service consumes, for tools that can reach only the broker
  */
 @ApiStatus.Internal
-public record Marker(UUID id, UUID broker, List<Consumed> consumed) {
+public record Marker(UUID id, UUID broker, Instant journalSince, List<Consumed> consumed) {
+
+    static final String JOURNAL_SINCE = "warren-journal-since";
 
     public record Consumed(String queue, String type, Instant since) {}
 
@@ -30,10 +34,13 @@ public record Marker(UUID id, UUID broker, List<Consumed> consumed) {
         return new Marker(
                 UUID.fromString(delivery.properties().getMessageId()),
                 UUID.fromString(delivery.properties().getCorrelationId()),
+                Headers.of(delivery.properties()).get(JOURNAL_SINCE) instanceof Long it
+                        ? Instant.ofEpochMilli(it)
+                        : Instant.MAX,
                 new String(delivery.body(), StandardCharsets.UTF_8)
                         .lines()
                         .map(line -> line.split("\t", -1))
-                        .map(it -> new Consumed(it[2], it[1], Instant.parse(it[0])))
+                        .map(cells -> new Consumed(cells[2], cells[1], Instant.parse(cells[0])))
                         .toList());
     }
 }

@@ -18,38 +18,44 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record MarkerCheck(Participant service, DataSource database) {
 
-    private static final MarkerRow NEW_TABLES = new MarkerRow(List.of(), null, false, false, Instant.EPOCH, null, null);
-
     /** Returns the cause of the gap that is open, or that a start would open. */
     public Optional<Cause> run(com.rabbitmq.client.Connection broker)
             throws IOException, SQLException, InterruptedException {
         if (!MarkerQueue.exists(broker, service.name())) {
-            return diagnose(null, Set.of());
+            return diagnose(null, true, Set.of());
         }
         // The database is read while no instance can exchange the markers.
         try (var queue = MarkerQueue.open(broker, service.name())) {
             return diagnose(
                     queue.marker().map(Marker::id).orElse(null),
+                    false,
                     new QueueWitnesses(broker, service.name())
                             .find(service.queues().keySet()));
         }
     }
 
-    private Optional<Cause> diagnose(@Nullable UUID marker, Set<String> watched) throws SQLException {
+    private Optional<Cause> diagnose(@Nullable UUID marker, boolean isUnused, Set<String> watched) throws SQLException {
         return Sql.transact(database, transaction -> {
             Sql.update(transaction, "set local lock_timeout = '10s'");
             String exists =
                     "select from (select to_regclass(/*warren.*/'warren_markers') as id) as it where id is not null";
             boolean hasTable = !Sql.select(transaction, exists, row -> true).isEmpty();
+            boolean isDisposable = !Sql.select(transaction, "select where " + MarkerTable.IS_DISPOSABLE, it -> true)
+                    .isEmpty();
+            var empty = new MarkerRow(List.of(), null, false, false, isDisposable, Instant.EPOCH, null, null);
             MarkerRow row =
-                    hasTable ? new MarkerTable(service.name()).find(transaction).orElse(NEW_TABLES) : NEW_TABLES;
+                    hasTable ? new MarkerTable(service.name()).find(transaction).orElse(empty) : empty;
             boolean hasLostQueue = hasTable
                     && !Subscriptions.read(transaction, service.name())
                             .lost(List.of(), service.queues().keySet(), watched)
                             .isEmpty();
-            return row.diagnose(new MarkerRow.Observation(marker, null, marker == null, hasLostQueue), service)
+            var seen = new MarkerRow.Observation(marker, null, isUnused, hasLostQueue, !watched.isEmpty());
+            return row.diagnose(seen, service)
                     .map(MarkerRow.Finding::cause)
-                    .or(() -> Optional.ofNullable(row.gap()).map(MarkerRow.OpenGap::cause));
+                    .filter(it -> it != Cause.DATABASE_RESTARTED)
+                    .or(() -> Optional.ofNullable(row.gap())
+                            .filter(OpenGap::isReported)
+                            .map(OpenGap::cause));
         });
     }
 }

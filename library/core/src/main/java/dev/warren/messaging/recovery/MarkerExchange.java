@@ -3,9 +3,11 @@ package dev.warren.messaging.recovery;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.topology.Definitions;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MarkerExchange {
 
+    private static final Set<String> JOURNAL = Set.of(Definitions.JOURNAL);
+
     private final RecoveryContext context;
     private final String service;
     private final Instant startedAt;
@@ -34,7 +38,7 @@ final class MarkerExchange {
     private boolean isDeclared;
     private boolean isNewBroker;
     private @Nullable UUID ownMarker;
-    private volatile @Nullable UUID brokerId;
+    private volatile @Nullable Marker latest;
 
     private record Result(Marker marker, MarkerRow row) {}
 
@@ -77,18 +81,24 @@ final class MarkerExchange {
             var witnessed = new QueueWitnesses(broker, service);
             Set<String> watched = witnessed.find(queuesToCheck());
             Marker found = queue.marker().orElse(null);
-            Result result = record(found, watched, isDrained());
+            Set<String> journal = witnessed.find(JOURNAL);
+            Result result = record(found, watched, !journal.isEmpty());
             queue.replace(result.marker());
-            brokerId = result.marker().broker();
-            if (createWitnesses(witnessed, watched) || found == null) {
+
+            if (createWitnesses(witnessed, context.queues(), watched) || found == null) {
                 // From now on, their absence means that the broker has lost them.
                 Sql.transact(context.database(), transaction -> {
                     context.table().lock(transaction);
                     Subscriptions.register(transaction, service, context.subscribers(), startedAt, watched);
-                    context.table().confirmMarker(transaction, result.marker().id());
+                    context.table()
+                            .set(transaction, "confirmed = ?", result.marker().id());
                     return watched;
                 });
             }
+            if (context.topology().declare() && context.topology().journal() && context.hasJournal()) {
+                createWitnesses(witnessed, JOURNAL, journal);
+            }
+            latest = result.marker();
             isDeclared = true;
             return result.row();
         }
@@ -109,7 +119,8 @@ final class MarkerExchange {
         }
     }
 
-    private Result record(@Nullable Marker found, Set<String> watched, boolean isDrained) throws SQLException {
+    private Result record(@Nullable Marker found, Set<String> watched, boolean isSameJournal) throws SQLException {
+        boolean isDrained = isDrained();
         UUID next = UUID.randomUUID();
         UUID onBroker = found == null ? null : found.id();
         MarkerTable table = context.table();
@@ -117,23 +128,43 @@ final class MarkerExchange {
             MarkerRow row = table.lock(transaction);
             var stored = Subscriptions.read(transaction, service);
             Set<String> lost = stored.lost(context.subscribers(), queuesToCheck(), watched);
-            var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty());
-            var finding = row.diagnose(seen, context.service());
-            var marker = new Marker(next, found == null ? newBrokerId(row) : found.broker(), consumed(found, stored));
+            var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
+            var finding = row.diagnose(seen, context.service()).orElse(null);
+            Instant now = context.now(transaction);
+            Instant journalSince = found != null && isSameJournal
+                    ? Collections.min(List.of(found.journalSince(), now))
+                    : found == null && row.written().isEmpty() ? Instant.EPOCH : now;
+            UUID broker = found == null ? newBrokerId(row) : found.broker();
+            var marker = new Marker(next, broker, journalSince, consumed(found, stored));
             Subscriptions.register(transaction, service, context.subscribers(), startedAt, watched);
-            table.advance(
-                    transaction, next, onBroker, isDrained && finding.isEmpty() && !stored.hasOtherHandlers(context));
-            if (finding.isPresent()) {
+            Instant completeUntil = row.completeUntil();
+            if (finding != null && row.written().isEmpty()) {
                 // New tables do not know how far the service had come.
-                Instant since = row.written().isEmpty() ? Instant.EPOCH : row.completeUntil();
-                table.open(transaction, row, finding.get(), since, marker.broker(), lost);
-                if (finding.get().isUndone() && ownMarker == null && row.gap() == null) {
-                    // This instance has consumed since its start, and that work follows the restore.
-                    table.setNoticedAt(transaction, startedAt);
-                }
-                if (finding.get().cause() != null) {
-                    context.parkRedriven(transaction);
-                }
+                completeUntil = Instant.EPOCH;
+            } else if (finding == null && row.gap() == null && isDrained && !stored.hasOtherHandlers(context)) {
+                completeUntil = now.minus(MarkerTable.MARGIN);
+            }
+            table.advance(transaction, row, next, onBroker, completeUntil);
+            if (finding != null) {
+                boolean isOnNewBroker = (found == null && row.confirmed() != null)
+                        || (finding.cause() == Gap.Cause.RESTORED
+                                && row.gap() != null
+                                && row.gap().broker() != null);
+                // Only an operator knows whether such a handler was removed, or whether its instances were stopped.
+                boolean isReturning = ownMarker == null && stored.hasRunWithout(context.subscribers(), lost);
+                var gap = new OpenGap(
+                        UUID.randomUUID(),
+                        finding.cause(),
+                        // This instance has consumed since its start, and that work follows the restore.
+                        finding.isUndone() && ownMarker == null && row.gap() == null ? startedAt : now,
+                        finding.isUndone(),
+                        isOnNewBroker ? broker : null,
+                        finding.cause() == Gap.Cause.QUEUE_REPLACED && !finding.isUndone() ? lost : Set.of(),
+                        null,
+                        isReturning || finding.cause() == Gap.Cause.MARKER_LOST
+                                ? OpenGap.NEEDS_APPROVAL
+                                : OpenGap.NOT_STARTED);
+                context.open(transaction, row, gap);
             }
             return new Result(marker, table.find(transaction).orElseThrow());
         });
@@ -147,7 +178,7 @@ final class MarkerExchange {
     private static UUID newBrokerId(MarkerRow row) {
         return Optional.ofNullable(row.gap())
                 .filter(gap -> row.confirmed() == null)
-                .map(MarkerRow.OpenGap::broker)
+                .map(OpenGap::broker)
                 .orElseGet(UUID::randomUUID);
     }
 
@@ -162,15 +193,17 @@ final class MarkerExchange {
                 .toList();
     }
 
-    /** Returns whether this instance's broker has the journal in which the gap's events are. */
-    boolean canResolve(MarkerRow.OpenGap gap) {
-        return gap.broker() == null || gap.broker().equals(brokerId);
+    /** Returns the last marker that this instance has sent, or null. */
+    @Nullable
+    Marker latest() {
+        return latest;
     }
 
     /** Adds the new ones to the set, and returns whether there are any. */
-    private boolean createWitnesses(QueueWitnesses witnessed, Set<String> watched) throws IOException {
+    private boolean createWitnesses(QueueWitnesses witnessed, Set<String> queues, Set<String> watched)
+            throws IOException {
         boolean hasCreated = false;
-        for (String queue : context.queues()) {
+        for (String queue : queues) {
             Boolean isPermitted = witnesses.get(queue);
             // The first time also binds a witness that a crash has left unbound.
             if (isPermitted == null || (isPermitted && !watched.contains(queue))) {

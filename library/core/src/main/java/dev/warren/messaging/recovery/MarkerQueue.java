@@ -137,7 +137,13 @@ public final class MarkerQueue implements AutoCloseable {
     }
 
     void replace(Marker marker) throws IOException, InterruptedException {
-        publish(properties(MARKER, marker.id()).correlationId(marker.broker().toString()), marker.body());
+        var headers = Map.<String, Object>of(
+                Marker.JOURNAL_SINCE, marker.journalSince().toEpochMilli());
+        publish(
+                properties(MARKER, marker.id())
+                        .correlationId(marker.broker().toString())
+                        .headers(headers),
+                marker.body());
         markers.forEach(Delivery::acknowledge);
     }
 

@@ -16,64 +16,53 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasMoved whether the database server or the tables' storage has changed since the last check
  * @param isDismissed whether an operator has set {@code ignored_until} since the last check
+ * @param isDisposable whether the session has the parameter {@code warren.disposable}
  */
 record MarkerRow(
         List<UUID> written,
         @Nullable UUID confirmed,
         boolean hasMoved,
         boolean isDismissed,
+        boolean isDisposable,
         Instant completeUntil,
         @Nullable Instant ignoredUntil,
         @Nullable OpenGap gap) {
 
-    /**
-     * @param cause null while it is only suspected
-     * @param queues the only ones that have lost events; empty if all may have
-     */
-    record OpenGap(
-            UUID id,
-            @Nullable Cause cause,
-            Instant noticedAt,
-            boolean isUndone,
-            @Nullable UUID broker,
-            Set<String> queues,
-            @Nullable String approvedBy,
-            long offset) {
-
-        boolean includes(Subscriber subscriber) {
-            return queues.isEmpty() || queues.contains(subscriber.queue());
-        }
-    }
-
-    /**
-     * @param cause null if only the journal can show whether anything is wrong
-     * @param isUndone whether missing events may have been handled before
-     */
-    record Finding(@Nullable Cause cause, boolean isUndone) {}
+    /** @param isUndone whether missing events may have been handled before, or were purged on purpose */
+    record Finding(Cause cause, boolean isUndone) {}
 
     /**
      * What an instance has seen on the broker.
      *
      * @param marker null if the broker has none
      * @param ownMarker the last one that this instance has written, or null
-     * @param isNewBroker whether nothing shows that the service has ever used this broker
+     * @param isUnused whether the broker lacked even the marker's exchange
+     * @param hasKeptQueue whether any queue still has its witness
      */
-    record Observation(@Nullable UUID marker, @Nullable UUID ownMarker, boolean isNewBroker, boolean hasLostQueue) {}
+    record Observation(
+            @Nullable UUID marker,
+            @Nullable UUID ownMarker,
+            boolean isUnused,
+            boolean hasLostQueue,
+            boolean hasKeptQueue) {}
 
     static MarkerRow of(Row row) throws SQLException {
         String cause = row.text("gap_cause");
+        // Earlier releases cannot read the names of these two, so they are stored as null.
+        Cause suspicion = row.id("gap_broker") == null ? Cause.DATABASE_RESTARTED : Cause.MARKER_LOST;
         return new MarkerRow(
                 List.of((UUID[]) row.columns().getArray("written").getArray()),
                 row.id("confirmed"),
                 row.flag("has_moved"),
                 row.flag("is_dismissed"),
+                row.flag("is_disposable"),
                 row.time("complete_until"),
                 row.time("ignored_until"),
                 row.id("gap_id") == null || row.flag("is_dismissed")
                         ? null
                         : new OpenGap(
                                 row.id("gap_id"),
-                                cause == null ? null : Cause.valueOf(cause),
+                                cause == null ? suspicion : Cause.valueOf(cause),
                                 row.time("gap_noticed_at"),
                                 row.flag("gap_undone"),
                                 row.id("gap_broker"),
@@ -86,7 +75,7 @@ record MarkerRow(
     /** Compares the two halves of the marker. */
     Optional<Finding> diagnose(Observation seen, Participant service) {
         // A service that catches up may be given an empty database on purpose.
-        if (isDismissed || (written.isEmpty() && service.catchesUp())) {
+        if (isDismissed || (written.isEmpty() && (isDisposable || service.catchesUp()))) {
             return Optional.empty();
         }
         if (seen.marker() != null && !seen.marker().equals(confirmed) && !written.contains(seen.marker())) {
@@ -95,13 +84,16 @@ record MarkerRow(
             return Optional.of(new Finding(isShared ? Cause.SHARED_QUEUE : Cause.RESTORED, true));
         }
         // An operator who restores a database may also purge or delete its queues, and with them the evidence.
-        if (seen.marker() == null && confirmed != null) {
-            return Optional.of(new Finding(Cause.NEW_BROKER, hasMoved && !seen.isNewBroker()));
+        boolean isGone = seen.marker() == null && confirmed != null;
+        if (isGone && !seen.hasKeptQueue() && (seen.isUnused() || seen.hasLostQueue())) {
+            return Optional.of(new Finding(Cause.NEW_BROKER, hasMoved && !seen.isUnused()));
         }
         if (seen.hasLostQueue()) {
-            return Optional.of(new Finding(Cause.QUEUE_REPLACED, hasMoved));
+            return Optional.of(new Finding(Cause.QUEUE_REPLACED, hasMoved || isGone));
         }
         // A fail-over can lose less than one interval, which leaves the markers equal.
-        return hasMoved ? Optional.of(new Finding(null, true)) : Optional.empty();
+        return isGone || hasMoved
+                ? Optional.of(new Finding(isGone ? Cause.MARKER_LOST : Cause.DATABASE_RESTARTED, true))
+                : Optional.empty();
     }
 }

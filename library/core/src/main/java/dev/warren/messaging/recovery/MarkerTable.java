@@ -6,12 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The statements for one service's row in {@code warren_markers}. The caller owns the transaction. */
@@ -25,14 +21,15 @@ record MarkerTable(String service) {
             concat_ws(' ', extract(epoch from pg_postmaster_start_time()), current_database(),
                       pg_relation_filenode(/*warren.*/'inbox'::regclass))""";
 
+    static final String IS_DISPOSABLE = "current_setting('warren.disposable', true) = 'on'";
+
     private static final String COLUMNS = """
             written, confirmed, server <> %s as has_moved, ignored_until > checked_at as is_dismissed, complete_until,
             ignored_until, gap_id, gap_cause, gap_noticed_at, gap_undone, gap_broker, gap_queues, gap_approved_by,
-            gap_offset""".formatted(SERVER);
+            gap_offset, %s as is_disposable""".formatted(SERVER, IS_DISPOSABLE);
 
     private static final String SELECT = "select " + COLUMNS + " from /*warren.*/warren_markers where service = ?";
     private static final String UPDATE = "update /*warren.*/warren_markers set ";
-    private static final String OF_GAP = " where service = ? and gap_id = ?";
 
     /** Neither the instance that has the row nor one that waits for it may hold a connection for long. */
     private static final String TIMEOUTS = """
@@ -52,16 +49,13 @@ record MarkerTable(String service) {
             on conflict do nothing""";
 
     private static final String ADVANCE = UPDATE + """
-            written = (?::uuid || written)[1:32], confirmed = ?::uuid, server = %s,
-            gap_id = case when ignored_until > checked_at then null else gap_id end,
-            complete_until = case when ? and gap_id is null then now() - ? * interval '1 second' else complete_until end,
-            checked_at = greatest(now(), ignored_until)
+            written = (?::uuid || written)[1:32], confirmed = ?::uuid, server = %s, gap_id = ?::uuid,
+            checked_at = greatest(now(), ignored_until), complete_until = ?
             where service = ?""".formatted(SERVER);
 
-    private static final String OPEN = UPDATE + """
-            gap_id = gen_random_uuid(), gap_cause = ?::text, gap_undone = ?, gap_broker = ?::uuid, gap_noticed_at = now(),
-            gap_queues = ?::text[], gap_approved_by = null, gap_offset = -1,
-            complete_until = least(complete_until, ?::timestamptz)
+    private static final String WRITE = UPDATE + """
+            gap_id = ?, gap_cause = ?::text, gap_noticed_at = ?, gap_undone = ?, gap_broker = ?::uuid,
+            gap_queues = ?::text[], gap_approved_by = ?::text, gap_offset = ?
             where service = ?""";
 
     Optional<MarkerRow> find(Connection connection) throws SQLException {
@@ -79,78 +73,55 @@ record MarkerTable(String service) {
         return rows.getFirst();
     }
 
-    /** @param isComplete whether the service's queues are empty and no gap is being opened */
-    void advance(Connection transaction, UUID next, @Nullable UUID onBroker, boolean isComplete) throws SQLException {
-        Sql.update(transaction, ADVANCE, next, onBroker, isComplete, MARGIN.toSeconds(), service);
-    }
-
-    void confirmMarker(Connection transaction, UUID onBroker) throws SQLException {
-        Sql.update(transaction, UPDATE + "confirmed = ? where service = ?", onBroker, service);
-    }
-
-    /**
-     * Opens a gap, or widens the one that the locked row has. An earlier approval does not cover the new part.
-     *
-     * @param broker the one whose marker has led to the finding, or null
-     * @param lost the queues that were found to be replaced
-     */
-    void open(
-            Connection transaction,
-            MarkerRow row,
-            MarkerRow.Finding finding,
-            Instant since,
-            @Nullable UUID broker,
-            Set<String> lost)
+    /** Also removes a gap that {@code ignored_until} has dismissed. */
+    void advance(Connection transaction, MarkerRow row, UUID next, @Nullable UUID onBroker, Instant completeUntil)
             throws SQLException {
-        var open = row.gap();
-        Cause cause = Stream.concat(
-                        Stream.ofNullable(finding.cause()), Stream.ofNullable(open == null ? null : open.cause()))
-                .max(Comparator.naturalOrder())
-                .orElse(null);
-        boolean isUndone = finding.isUndone() || (open != null && open.isUndone());
-        UUID newBroker = open == null ? null : open.broker();
-        if (finding.cause() == Cause.NEW_BROKER || (newBroker != null && finding.cause() == Cause.RESTORED)) {
-            newBroker = broker;
+        UUID gap = row.gap() == null ? null : row.gap().id();
+        Sql.update(transaction, ADVANCE, next, onBroker, gap, completeUntil, service);
+    }
+
+    void set(Connection transaction, String assignments, @Nullable Object value) throws SQLException {
+        Sql.update(transaction, UPDATE + assignments + " where service = ?", value, service);
+    }
+
+    /** Locks the row, and returns its gap unless that is closed or has grown. */
+    @Nullable
+    OpenGap lock(Connection transaction, UUID id) throws SQLException {
+        OpenGap gap = lock(transaction).gap();
+        return gap != null && gap.id().equals(id) ? gap : null;
+    }
+
+    /** Stores and returns the state that follows that of the locked row. */
+    @Nullable
+    OpenGap apply(Connection transaction, @Nullable OpenGap before, GapRules.Input input) throws SQLException {
+        OpenGap gap = GapRules.next(before, input);
+        if (gap == null) {
+            set(transaction, "gap_id = ?::uuid", null);
+        } else if (!gap.equals(before)) {
+            Cause cause = gap.cause().weight() < 0 ? null : gap.cause();
+            var queues = Sql.array("text", gap.queues(), it -> it);
+            Sql.update(
+                    transaction,
+                    WRITE,
+                    gap.id(),
+                    cause,
+                    gap.noticedAt(),
+                    gap.isUndone(),
+                    gap.broker(),
+                    queues,
+                    gap.approvedBy(),
+                    gap.offset(),
+                    service);
         }
-        var queues = new HashSet<String>();
-        if (finding.cause() == Cause.QUEUE_REPLACED
-                && !isUndone
-                && (open == null || !open.queues().isEmpty())) {
-            queues.addAll(lost);
-            queues.addAll(open == null ? Set.of() : open.queues());
-        }
-        Sql.update(transaction, OPEN, cause, isUndone, newBroker, Sql.array("text", queues, it -> it), since, service);
+        return gap;
     }
 
-    void setNoticedAt(Connection transaction, Instant time) throws SQLException {
-        Sql.update(transaction, UPDATE + "gap_noticed_at = ? where service = ?", time, service);
-    }
-
-    boolean confirmGap(Connection transaction, UUID gap) throws SQLException {
-        return change(transaction, "gap_cause = ?", gap, Cause.RESTORED);
-    }
-
-    boolean approve(Connection transaction, UUID gap, @Nullable String actor) throws SQLException {
-        return change(transaction, "gap_approved_by = ?::text", gap, actor);
-    }
-
-    boolean delivered(Connection transaction, UUID gap, long offset) throws SQLException {
-        return change(transaction, "gap_offset = ?", gap, offset);
-    }
-
-    boolean close(Connection transaction, UUID gap) throws SQLException {
-        return Sql.update(transaction, UPDATE + "gap_id = null" + OF_GAP, service, gap) == 1;
-    }
-
-    boolean dismiss(Connection transaction, UUID gap) throws SQLException {
-        String set = """
-                gap_id = null, ignored_until = greatest(ignored_until, gap_noticed_at),
+    /** Delivered events are not given up, because the next loss can remove them from their queue again. */
+    void dismiss(Connection transaction, OpenGap gap) throws SQLException {
+        String assignments = """
+                gap_id = null, ignored_until = greatest(ignored_until, ?::timestamptz),
                 checked_at = greatest(checked_at, gap_noticed_at)""";
-        return Sql.update(transaction, UPDATE + set + OF_GAP, service, gap) == 1;
-    }
-
-    private boolean change(Connection transaction, String set, UUID gap, @Nullable Object value) throws SQLException {
-        return Sql.update(transaction, UPDATE + set + OF_GAP, value, service, gap) == 1;
+        set(transaction, assignments, gap.state() == OpenGap.State.DELIVERED ? null : gap.noticedAt());
     }
 
     void audit(Connection transaction, String action, UUID gap, String actor) throws SQLException {

@@ -57,15 +57,19 @@ public final class Recovery {
      */
     public Optional<Gap> gap() throws SQLException, IOException, InterruptedException {
         MarkerRow row = context.row().orElse(null);
-        if (row == null || row.gap() == null || row.gap().cause() == null) {
+        if (row == null || row.gap() == null || !row.gap().isReported()) {
             return Optional.empty();
         }
         Map<String, Long> depths = context.depths();
-        Tally tally = new Comparison(context, row, JournalPart.untilNow(context)).count();
+        Tally tally = comparison(row).count();
         if (!watch.canResolve(row.gap())) {
             tally.unknown("This instance may not use the new broker, so ask one that does");
         }
-        return Optional.of(tally.toGap(row.gap(), row.gap().cause(), depths));
+        return Optional.of(tally.toGap(row.gap(), depths));
+    }
+
+    private Comparison comparison(MarkerRow row) throws SQLException, IOException, InterruptedException {
+        return new Comparison(context, row, JournalPart.untilNow(context), watch.marker());
     }
 
     /**
@@ -78,37 +82,41 @@ public final class Recovery {
     public Forecast forecast() throws SQLException, IOException, InterruptedException {
         var forecast = new GapForecast(trial, context.clock().instant());
         MarkerRow row = context.row().orElse(null);
-        if (row != null && row.gap() != null) {
-            new Comparison(context, row, JournalPart.untilNow(context)).run(-1, forecast);
+        if (row == null || row.gap() == null) {
+            return forecast.result(List.of());
         }
-        return forecast.result();
+        Comparison comparison = comparison(row);
+        comparison.run(-1, forecast);
+        return forecast.result(comparison.tally().warnings());
     }
 
     /**
      * Approves the delivery of the missing events, and returns at once. Any running instance delivers them in the
-     * background, continues after a crash, and then closes the gap. Each event reaches only the handlers that lack it.
+     * background, and continues after a crash. The gap then closes, unless the journal may lack events of its period:
+     * such a gap needs {@link #dismiss}. Each event reaches only the handlers that lack it.
      * They run as for a new event, so they may repeat an email, and they publish their events again with new ids.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again
      */
     public boolean recover(UUID gap, String actor) throws SQLException {
-        return decide("RECOVERED", gap, actor, it -> context.table().approve(it, gap, actor));
+        return decide(true, gap, actor);
     }
 
     /**
-     * Closes the gap and delivers nothing more. No later recovery delivers an event from before the gap was noticed.
+     * Closes the gap and delivers nothing more. Unless its events were delivered, no later recovery delivers an event
+     * from before the gap was noticed.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again
      */
     public boolean dismiss(UUID gap, String actor) throws SQLException {
-        return decide("DISMISSED", gap, actor, it -> context.table().dismiss(it, gap));
+        return decide(false, gap, actor);
     }
 
     /**
      * Opens a gap for a loss that Warren cannot notice, such as a purged queue, or widens the open one. It waits for
-     * {@link #recover}, and closes if nothing is missing.
+     * {@link #recover}, and closes if nothing is missing or unknown.
      *
      * @param since the comparison includes at least the events that were published from this time on
      */
@@ -116,23 +124,40 @@ public final class Recovery {
         Instant start = Collections.max(List.of(since, Instant.EPOCH));
         Sql.transact(context.database(), transaction -> {
             MarkerRow row = context.table().lock(transaction);
-            context.table().open(transaction, row, new MarkerRow.Finding(Cause.REQUESTED, true), start, null, Set.of());
-            context.parkRedriven(transaction);
+            Instant now = context.now(transaction);
+            context.open(
+                    transaction,
+                    row,
+                    new OpenGap(
+                            UUID.randomUUID(),
+                            Cause.REQUESTED,
+                            now,
+                            true,
+                            null,
+                            Set.of(),
+                            null,
+                            OpenGap.NEEDS_APPROVAL));
+            context.table().set(transaction, "complete_until = least(complete_until, ?::timestamptz)", start);
             return row;
         });
         watch.changed();
     }
 
-    private boolean decide(String action, UUID gap, String actor, Sql.Work<Boolean> change) throws SQLException {
-        if (actor.isBlank() || actor.equals(GapResolver.AUTOMATIC)) {
+    private boolean decide(boolean isApproved, UUID gap, String actor) throws SQLException {
+        if (actor.isBlank() || actor.equals(GapRules.AUTOMATIC)) {
             throw new IllegalArgumentException("actor must name who has decided, but was '%s'".formatted(actor));
         }
         boolean isChanged = Sql.transact(context.database(), transaction -> {
-            var open = context.table().lock(transaction).gap();
-            if (open == null || !change.in(transaction)) {
+            OpenGap open = context.table().lock(transaction, gap);
+            if (open == null) {
                 return false;
             }
-            context.table().audit(transaction, action, gap, actor);
+            if (isApproved) {
+                context.table().apply(transaction, open, new GapRules.Approved(actor));
+            } else {
+                context.table().dismiss(transaction, open);
+            }
+            context.table().audit(transaction, isApproved ? "RECOVERED" : "DISMISSED", gap, actor);
             return true;
         });
         watch.changed();

@@ -5,20 +5,26 @@ import dev.warren.messaging.Contract;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
+import dev.warren.messaging.broker.Sight;
 import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.messaging.topology.TopologySettings;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
@@ -28,7 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param subscribers all handlers, sagas and deciders, with each type that they consume
  * @param unjournalled the consumed types that the journal does not keep
- * @param expectsJournal the setting {@code messaging.topology.journal}
+ * @param warnings returns what a subscriber would repeat if it got an event for the second time
  * @param memory how long the inbox, the dead letters and their audit log all keep their rows
  * @param relay takes messages that are committed to the outbox
  */
@@ -38,7 +44,8 @@ public record RecoveryContext(
         Contract<?> contract,
         List<Subscriber> subscribers,
         Set<String> unjournalled,
-        boolean expectsJournal,
+        Function<Subscriber, List<String>> warnings,
+        TopologySettings topology,
         Duration memory,
         RecoverySettings settings,
         DataSource database,
@@ -59,9 +66,21 @@ public record RecoveryContext(
         return Sql.transact(database, table()::find);
     }
 
-    /** A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive. */
-    void parkRedriven(java.sql.Connection transaction) throws SQLException {
-        DeadLetters.parkRedriven(transaction, service);
+    Instant now(Connection transaction) throws SQLException {
+        return Sql.select(transaction, "select now()", row -> row.time("now")).getFirst();
+    }
+
+    /** Opens a gap, or widens the one that the locked row has. */
+    void open(Connection transaction, MarkerRow row, OpenGap found) throws SQLException {
+        table().apply(transaction, row.gap(), new GapRules.Found(found));
+        if (found.isReported()) {
+            // A redriven message may be among the lost ones, and the journal has neither its edits nor its redrive.
+            DeadLetters.parkRedriven(transaction, service);
+        }
+    }
+
+    boolean hasJournal() throws IOException {
+        return Sight.ofQueue(broker(), Definitions.JOURNAL).outcome() == Sight.Outcome.THERE;
     }
 
     com.rabbitmq.client.Connection broker() throws IOException {

@@ -24,8 +24,9 @@ public record RecoverySettings(
 
         @Setting(
                 usual = "false",
-                meaning = "Whether events whose effects a restore has undone are delivered again without an operator."
-                        + " Their handlers may repeat emails and other calls")
+                meaning =
+                        "Deprecated: approve each recovery instead. Whether events whose effects a proven restore has undone are"
+                                + " delivered again without an operator. Their handlers may repeat emails and other calls")
         boolean repeatUndone) {
 
     public RecoverySettings {

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** The rows of one service in {@code warren_subscriptions}, as they were read. */
 record Subscriptions(List<Stored> rows) {
 
+    /** @param wasAbsent whether the last instance that has exchanged the markers lacked the handler */
     record Stored(
             String handler,
             String type,
             Instant since,
             Instant seenAt,
+            boolean wasAbsent,
             @Nullable String watchedQueue) {
 
         boolean isOf(Subscriber subscriber) {
@@ -37,18 +39,21 @@ record Subscriptions(List<Stored> rows) {
             on conflict (service, handler, type) do update set
                 seen_at = excluded.seen_at,
                 since = case when stored.seen_at < (table absent) then excluded.since else stored.since end,
-                watched_queue = case when ? or stored.seen_at < (table absent) then excluded.watched_queue
-                                     else stored.watched_queue end""";
+                watched_queue = excluded.watched_queue
+            where ? or stored.seen_at < (table absent)""";
 
     static Subscriptions read(Connection connection, String service) throws SQLException {
         return new Subscriptions(Sql.select(
                 connection,
-                "select handler, type, since, seen_at, watched_queue from /*warren.*/warren_subscriptions where service = ?",
+                """
+                select handler, type, since, seen_at, seen_at < checked_at as was_absent, watched_queue
+                from /*warren.*/warren_subscriptions left join /*warren.*/warren_markers using (service) where service = ?""",
                 row -> new Stored(
                         row.text("handler"),
                         row.text("type"),
                         row.time("since"),
                         row.time("seen_at"),
+                        row.flag("was_absent"),
                         row.text("watched_queue")),
                 service));
     }
@@ -76,6 +81,12 @@ record Subscriptions(List<Stored> rows) {
 
     Optional<Instant> since(Subscriber subscriber) {
         return rows.stream().filter(it -> it.isOf(subscriber)).findAny().map(Stored::since);
+    }
+
+    boolean hasRunWithout(List<Subscriber> subscribers, Set<String> queues) {
+        return subscribers.stream()
+                .filter(it -> queues.contains(it.queue()))
+                .anyMatch(it -> rows.stream().anyMatch(row -> row.isOf(it) && row.wasAbsent()));
     }
 
     Set<String> watchedQueues(List<Subscriber> subscribers) {

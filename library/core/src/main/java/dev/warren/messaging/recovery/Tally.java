@@ -1,12 +1,13 @@
 package dev.warren.messaging.recovery;
 
-import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.recovery.GapRules.Coverage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,11 @@ final class Tally {
     private final Map<String, Long> byQueue = new HashMap<>();
     private final Map<Skipped, Long> skipped = new EnumMap<>(Skipped.class);
     private final Set<String> unknown = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> undoneQueues = new HashSet<>();
     private @Nullable Instant first;
     private @Nullable Instant last;
-    private boolean hasUndone;
+    private boolean lacksPeriod;
 
     void missing(Subscriber subscriber, Instant time) {
         byHandler.merge(subscriber.recipient().label(), 1L, Long::sum);
@@ -48,12 +51,29 @@ final class Tally {
     }
 
     /** Notes an event of the service that it has published, or will publish, again. */
-    void undone() {
-        hasUndone = true;
+    void undone(Subscriber subscriber) {
+        undoneQueues.add(subscriber.queue());
     }
 
-    boolean hasUndone() {
-        return hasUndone;
+    Set<String> undoneQueues() {
+        return undoneQueues;
+    }
+
+    /** What a recovery would repeat. Unlike what is unknown, it does not keep the gap open. */
+    Set<String> warnings() {
+        return warnings;
+    }
+
+    void lacksPeriod(String sentence) {
+        lacksPeriod = true;
+        unknown(sentence);
+    }
+
+    Coverage coverage(Participant service) {
+        if (unknown.isEmpty() && skipped.keySet().stream().allMatch(Skipped.ERASED::equals)) {
+            return service.consumes().isEmpty() ? Coverage.NOT_NEEDED : Coverage.NO_KNOWN_LIMIT;
+        }
+        return lacksPeriod || skipped.containsKey(Skipped.FORGOTTEN) ? Coverage.LACKS_PERIOD : Coverage.LACKS_EVENTS;
     }
 
     void unknown(String sentence) {
@@ -64,18 +84,15 @@ final class Tally {
         return byQueue;
     }
 
-    List<String> unknown() {
+    /** @param depths the most messages that can be waiting for each queue */
+    Gap toGap(OpenGap gap, Map<String, Long> depths) {
         var all = new ArrayList<>(unknown);
         skipped.forEach((reason, count) ->
                 all.add("Events that are not delivered because they %s: %s".formatted(reason.description, count)));
-        return all;
-    }
-
-    /** @param depths the most messages that can be waiting for each queue */
-    Gap toGap(MarkerRow.OpenGap gap, Cause cause, Map<String, Long> depths) {
+        all.addAll(warnings);
         long queued = byQueue.entrySet().stream()
                 .mapToLong(it -> Math.min(it.getValue(), depths.getOrDefault(it.getKey(), 0L)))
                 .sum();
-        return new Gap(gap.id(), cause, gap.noticedAt(), byHandler, first, last, queued, unknown(), gap.approvedBy());
+        return new Gap(gap.id(), gap.cause(), gap.noticedAt(), byHandler, first, last, queued, all, gap.approvedBy());
     }
 }

@@ -19,6 +19,7 @@ import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.HealthSettings;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.recovery.RecoverySettings;
+import dev.warren.messaging.recovery.Subscriber;
 import dev.warren.messaging.requests.RequestSettings;
 import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retention.RetentionSettings;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,7 @@ public final class Engine {
     private final Lifecycle lifecycle = new Lifecycle();
     private volatile @Nullable RunningService service;
     private @Nullable Set<String> unjournalled;
+    Function<Subscriber, List<String>> recoveryWarnings = it -> List.of();
 
     /**
      * Reads the settings. Does not connect to the broker or the database.
@@ -106,6 +109,11 @@ public final class Engine {
     /** Names the consumed types that the journal does not keep. By default, they are those with personal data. */
     public void setUnjournalled(Set<String> types) {
         unjournalled = Set.copyOf(types);
+    }
+
+    /** Sets the function that describes what a subscriber would repeat if a recovery gave it an event again. */
+    public void setRecoveryWarnings(Function<Subscriber, List<String>> warnings) {
+        recoveryWarnings = warnings;
     }
 
     boolean isJournalled(String type, Privacy privacy) {

@@ -44,6 +44,7 @@ import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.topology.Declaration;
+import dev.warren.messaging.topology.JournalBindings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -73,6 +74,7 @@ public final class RunningService {
     private final Contract<?> contract;
     private final Optional<Declaration> declaration;
     private final Bindings bindings;
+    private final JournalBindings journalBindings;
     private final BrokerConnector connector;
     private final Deliveries messagePath;
     private final Links links;
@@ -114,6 +116,12 @@ public final class RunningService {
                 configuration.bindingsInterval(),
                 clock,
                 declarer);
+        journalBindings = new JournalBindings(participant, contract, bindings.management());
+        bindings.alsoCheck(connection -> {
+            if (hasJournal && declaration.filter(Declaration::maintainsBindings).isEmpty()) {
+                journalBindings.check(connection);
+            }
+        });
         connector =
                 new BrokerConnector(dependencies.broker(), dependencies.nodes(), declaration.orElse(null), bindings);
         links = new Links(connector.link(name + " publishes", hasJournal), connector.link(name + " consumes"));
@@ -170,7 +178,8 @@ public final class RunningService {
                 types.stream()
                         .filter(type -> !engine.isJournalled(type, contract.privacy()))
                         .collect(Collectors.toSet()),
-                engine.topology.journal(),
+                engine.recoveryWarnings,
+                engine.topology,
                 Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit())),
                 engine.recoverySettings,
                 dependencies.database(),
@@ -270,7 +279,7 @@ public final class RunningService {
                 .register(dependencies.meters());
         ProgressMonitor progress = engine.progress();
         progress.measure(dependencies.meters());
-        runtime.reportTo(progress, connector.deliveries());
+        runtime.reportTo(progress, connector.deliveries(), gaps::holdsDeadlines);
         handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
         progress.add(Kind.RETRIES, retryQueues::overdue);
         progress.add(
@@ -333,7 +342,10 @@ public final class RunningService {
                 .flatMap(Declaration::requestsProblem)
                 .or(() -> requests.flatMap(Requests::problem))
                 .ifPresent(it -> details.put("requests", it));
-        declaration.flatMap(Declaration::journalProblem).ifPresent(it -> details.put("journal", it));
+        declaration
+                .flatMap(Declaration::journalProblem)
+                .or(journalBindings::problem)
+                .ifPresent(it -> details.put("journal", it));
         handlers.ifPresent(it -> it.describe(details));
         if (runtime.isPaused()) {
             details.put("handlers", Map.of(participant.name(), "paused"));

@@ -96,7 +96,7 @@ public final class Declaration {
         declare(connection, true);
     }
 
-    /** As {@link #on}, but binds only if an exchange or a queue was missing. Returns the queues that were. */
+    /** As {@link #on}, but binds its own queues only if an exchange or a queue was missing. Returns the queues that were. */
     public List<String> declareMissing(Connection connection) throws IOException {
         return declare(connection, false);
     }
@@ -104,6 +104,11 @@ public final class Declaration {
     /** Returns why the journal may not keep the service's events, or empty if no problem is known. */
     public Optional<String> journalProblem() {
         return problem(journal);
+    }
+
+    /** Returns false if an administrator maintains the bindings. */
+    public boolean maintainsBindings() {
+        return mayBind;
     }
 
     /** Returns whether the service maintains its own bindings but is not permitted to use the journal. */
@@ -133,7 +138,8 @@ public final class Declaration {
         try {
             boolean binds = declareOwn(connection, alwaysBind, created);
             for (Part part : List.of(journal, requests, registry)) {
-                declareShared(connection, part, binds, created);
+                // Another service may have declared a deleted journal again, and has then bound only its own types.
+                declareShared(connection, part, binds || (part == journal && mayBind), created);
             }
             return created;
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package dev.warren.saga.store;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandIds {
 
     private static final long TIME = 0xffff_ffff_ffff_0000L;
+    private static final long VERSION_7 = 0x7000L;
     private static final long VERSION_8 = 0x8000L;
     private static final int CHECKSUM_BITS = 20;
     private static final long CHECKSUM = (1L << CHECKSUM_BITS) - 1;
@@ -35,6 +38,13 @@ public final class CommandIds {
         hash = mix(hash ^ ~round);
         long high = (instance.getMostSignificantBits() & TIME) | VERSION_8 | (hash & 0x0fffL);
         return withChecksum(high, Long.MIN_VALUE | hash >>> 2);
+    }
+
+    /** Returns the id of the instance that a message starts. It is the same when the message is handled again. */
+    static UUID ofInstance(UUID inboxId, Instant publishedAt, String saga, String key) {
+        UUID hash = UUID.nameUUIDFromBytes((inboxId + " " + saga + " " + key).getBytes(StandardCharsets.UTF_8));
+        long high = (publishedAt.getEpochSecond() * 1000) << 16 | VERSION_7 | (hash.getMostSignificantBits() & 0x0fffL);
+        return new UUID(high, hash.getLeastSignificantBits());
     }
 
     /** Returns the id if it is that of any saga's command, and otherwise null. */

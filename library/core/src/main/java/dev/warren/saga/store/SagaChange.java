@@ -147,6 +147,7 @@ final class SagaChange {
         }
         var stamp = new InstanceStamp(
                 run == null ? earlier.stamp().id() : run.id,
+                run == null ? earlier.stamp().callId() : run.callId,
                 engine.services().definitions().fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         return new RowDetails(

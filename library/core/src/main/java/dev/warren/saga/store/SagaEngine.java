@@ -9,6 +9,7 @@ import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.batch.InterceptedInputs;
 import dev.warren.messaging.consume.SagaEvent;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.effects.QueuedEffects;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
@@ -20,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** All sagas of a service as one decider, so that the engine handles their inputs in shared transactions. */
@@ -65,9 +67,14 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
         String saga = Programs.sagaOf(routed.handler());
         Object input = programs.get(saga).decider().toInput(routed.event(), sequence);
         if (routed.intercepted() != null) {
-            return start(saga, (SagaInput) input, routed.intercepted());
+            return start(saga, (SagaInput) input, routed.intercepted(), routed.origin());
         }
         Command command = command(saga, input);
+        if ((input instanceof SagaInput.Start || input instanceof SagaInput.StartedBy)
+                && programs.steps(saga) != null) {
+            return new Command.SagaCommand(
+                    command.key(), new StepsInput.Start((SagaInput) input, Map.of(), routed.origin()));
+        }
         UUID cause = CommandIds.parse(routed.causationId());
         return cause != null && input instanceof SagaInput.Received reply && programs.steps(saga) != null
                 ? new Command.SagaCommand(command.key(), new StepsInput.Reply(reply, cause))
@@ -76,7 +83,7 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
 
     /** Returns the command for an event that a saga's handler has received. */
     public Command command(String handler, Object event, long sequence) {
-        return toInput(new SagaEvent(handler, event, null, null), sequence);
+        return toInput(new SagaEvent(handler, event, null, null, null), sequence);
     }
 
     /**
@@ -85,10 +92,16 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
      * @param message that starts it, or null if the calling thread does
      */
     public Command start(String saga, SagaInput start, @Nullable MessageMetadata message) {
+        return start(saga, start, message, null);
+    }
+
+    /** @param origin the message that is being handled, or null */
+    @ApiStatus.Internal
+    public Command start(String saga, SagaInput start, @Nullable MessageMetadata message, @Nullable SagaOrigin origin) {
         SagaKey key = command(saga, start).key();
         Object data = start instanceof SagaInput.StartedBy it ? it.data() : ((SagaInput.Start) start).data();
         return new Command.SagaCommand(
-                key, new StepsInput.Start(start, services.interceptors().headers(saga, data, message)));
+                key, new StepsInput.Start(start, services.interceptors().headers(saga, data, message), origin));
     }
 
     /** Addresses an input of a saga's decider to its instance. */

@@ -35,6 +35,11 @@ final class SagaRows {
     private static final String ID = "\",\"id\":\"";
     private static final String HEADERS = "\",\"headers\":";
 
+    /** It precedes the stamp, because earlier releases read the stamp's fields by their position. */
+    private static final String CALL_ID = ",\"callId\":\"";
+
+    private static final int UUID_LENGTH = 36;
+
     private SagaRows() {}
 
     /** Reads a row with {@link #SMALL_JSON}, and fetches it again if it is large. Returns empty if it is gone by then. */
@@ -110,6 +115,10 @@ final class SagaRows {
         if (start < 0) {
             return InstanceStamp.NONE;
         }
+        int callAt = start - 1 - UUID_LENGTH;
+        UUID callId = progress.startsWith(CALL_ID, callAt - CALL_ID.length())
+                ? UUID.fromString(progress.substring(callAt, start - 1))
+                : null;
         // Parsing it as JSON would be a large part of the cost of a row.
         int end = progress.indexOf('"', start + STAMP.length());
         String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
@@ -125,7 +134,7 @@ final class SagaRows {
                     .properties()
                     .forEach(it -> headers.put(it.getKey(), it.getValue().asText()));
         }
-        return new InstanceStamp(id, definition, headers);
+        return new InstanceStamp(id, callId, definition, headers);
     }
 
     static String storedDefinition(String progress, InstanceStamp stamp) {
@@ -135,7 +144,7 @@ final class SagaRows {
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
-                + STAMP
+                + (stamp.callId() == null ? "" : CALL_ID + stamp.callId() + "\"") + STAMP
                 + storedDefinition(progress, stamp)
                 + (stamp.id() == null ? "" : ID + stamp.id())
                 + (stamp.headers().isEmpty()

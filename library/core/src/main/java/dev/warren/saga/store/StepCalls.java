@@ -68,7 +68,8 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
         InstanceStamp stamp = effect.details().stamp();
         int request =
                 effect.state() instanceof SagaState<?> it ? it.step(call.step()).request() : call.round();
-        UUID idempotencyKey = program.idempotencyKey(stamp.id(), call, request, effect.formerNames());
+        UUID instance = stamp.callId() == null ? stamp.id() : stamp.callId();
+        UUID idempotencyKey = program.idempotencyKey(instance, call, request, effect.formerNames());
         Object snapshot = snapshot(effect, call);
         String snapshotBefore = snapshot == null ? null : program.data().toJson(snapshot);
         var after = new AtomicReference<String>();

@@ -4,6 +4,7 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.consume.StackTraces;
 import dev.warren.saga.Execution;
 import dev.warren.saga.SagaCall;
@@ -47,6 +48,10 @@ final class StepsDecision<T> implements Execution<T> {
     @Nullable
     UUID id;
 
+    @Nullable
+    UUID callId;
+
+    private @Nullable SagaOrigin origin;
     Map<String, String> headers;
     final Map<Long, UUID> commandIds = new HashMap<>();
 
@@ -63,6 +68,7 @@ final class StepsDecision<T> implements Execution<T> {
         json = row.data();
         storedLength = json == null ? 0 : json.length();
         id = row.stamp().id();
+        callId = row.stamp().callId();
         headers = row.stamp().headers();
     }
 
@@ -70,12 +76,13 @@ final class StepsDecision<T> implements Execution<T> {
         input = next;
         if (!(next instanceof StepsInput special)) {
             if (isStarting()) {
-                id = IDS.construct(now.toEpochMilli());
+                identify(now);
             }
             return decider.decide(state, (SagaInput) next, now, this);
         }
         return switch (special) {
             case StepsInput.Start it -> {
+                origin = it.origin();
                 headers = hasStarted() ? headers : it.headers();
                 yield decide(it.start(), now);
             }
@@ -88,6 +95,22 @@ final class StepsDecision<T> implements Execution<T> {
             case StepsInput.FreePlace it -> decider.decide(state, new SagaInput.Resume(key), now, this);
             case StepsInput.Rescheduled it -> decider.reschedule(state, it.call(), it.timeout(), now, this);
         };
+    }
+
+    /**
+     * A message that starts an instance again after a restore gives its calls the same idempotency keys. Its commands get
+     * new ids, because a participant would not reply again, and its first reply may be lost.
+     */
+    private void identify(Instant now) {
+        id = IDS.construct(now.toEpochMilli());
+        if (origin != null && origin.publishedAt() != null && program.hasCalls) {
+            UUID derived = CommandIds.ofInstance(origin.inboxId(), origin.publishedAt(), program.name(), key);
+            if (origin.mayBeRepeated()) {
+                callId = derived;
+            } else {
+                id = derived;
+            }
+        }
     }
 
     @SuppressWarnings("unchecked") // the state of this decision

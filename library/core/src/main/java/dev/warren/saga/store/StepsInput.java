@@ -1,5 +1,6 @@
 package dev.warren.saga.store;
 
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.saga.SagaCall;
 import dev.warren.saga.SagaInput;
 import java.time.Instant;
@@ -10,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** The inputs of a saga with steps that only a running service has, beside each {@link SagaInput}. */
 sealed interface StepsInput {
 
-    record Start(SagaInput start, Map<String, String> headers) implements StepsInput {}
+    /** @param origin null if no message starts the instance */
+    record Start(
+            SagaInput start,
+            Map<String, String> headers,
+            @Nullable SagaOrigin origin) implements StepsInput {}
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}

@@ -42,6 +42,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     private static final Logger log = LoggerFactory.getLogger(StepsProgram.class);
     private static final int LONGEST_REASON = 500;
 
+    final boolean hasCalls;
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
@@ -55,6 +56,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             Function<Object, ? extends @Nullable Object> subjects,
             Map<String, EffectHandler> effects) {
         this.model = model;
+        hasCalls = !model.effects().isEmpty();
         this.effects = Map.copyOf(effects);
         decider = new SagaDecider<>(model, subjects);
         data = new DataFormat<>(codec, model.type(), model.dataMigrations());

@@ -6,6 +6,8 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.Await;
 import dev.warren.local.LocalException;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.events.Replays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -126,7 +128,9 @@ public final class Replay {
 
         void accept(Told it) {
             if (selection.includes(it) && target.hears(it)) {
-                var properties = target.isMissed() ? it.properties() : Replays.marked(it.properties(), run.toString());
+                var properties = target.isMissed()
+                        ? Headers.with(it.properties(), SagaOrigin.RECOVERED, true)
+                        : Replays.marked(it.properties(), run.toString());
                 try {
                     // To the queue and not to an exchange: nobody else is told.
                     for (String queue : target.queuesFor(it)) {

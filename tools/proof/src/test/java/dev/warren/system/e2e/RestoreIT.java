@@ -134,8 +134,8 @@ class RestoreIT {
         // Without the statement of step 4, the lost orders wait for an operator and are not charged.
         for (String service : List.of("user-service", "payment-service")) {
             // If the backup has the latest marker, only the comparison with the journal finds the gap, after 30 s.
-            await().untilAsserted(
-                            () -> assertThat(rig.edge(service).text("/health")).contains("RESTORED: "));
+            await().untilAsserted(() ->
+                    assertThat(rig.edge(service).text("/health")).containsAnyOf("RESTORED: ", "DATABASE_RESTARTED: "));
             assertThat(ask(service, "select gap_approved_by from warren_markers"))
                     .containsOnlyNulls();
         }
@@ -168,7 +168,7 @@ class RestoreIT {
 
     private static void awaitNoGaps() {
         for (String service : SERVICES) {
-            await().until(() -> !rig.edge(service).text("/health").contains("\"gap\""));
+            await().until(() -> !rig.edge(service).text("/health").matches("(?s).*\"(gap|suspectedGap)\".*"));
         }
     }
 

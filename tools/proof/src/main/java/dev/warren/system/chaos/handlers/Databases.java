@@ -30,6 +30,7 @@ final class Databases implements AutoCloseable {
             create table messages (position bigserial, number bigint, subject bigint);
             create table effects (position bigserial, message bigint, handler text, attempt bigint, follow_up uuid,
                                   process bigint, at timestamptz default clock_timestamp());
+            create table notes (message bigint);
             create table follow_ups (id uuid, attempt bigint)""";
 
     private static final String BACKUP = NAME + "_backup";

@@ -1,10 +1,12 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.Warren;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,11 +20,16 @@ final class GapOperator implements Runnable {
     /** Each look at a gap reads the journal. */
     private static final int ROUNDS_BETWEEN_LOOKS = 10;
 
+    private static final String WAITS =
+            "select from warren_markers where gap_id = ? and gap_undone and gap_approved_by is null and gap_offset < 0";
+
     private final Warren warren;
     private final Alarms alarms;
+    private final DataSource database;
     private int roundsWithGap;
 
-    GapOperator(Warren warren, Alarms alarms) {
+    GapOperator(Warren warren, DataSource database, Alarms alarms) {
+        this.database = database;
         this.warren = warren;
         this.alarms = alarms;
     }
@@ -30,7 +37,8 @@ final class GapOperator implements Runnable {
     @Override
     public void run() {
         try {
-            Object report = warren.health().get("gap");
+            var health = warren.health();
+            Object report = health.getOrDefault("gap", health.get("suspectedGap"));
             if (report == null && roundsWithGap > 0) {
                 roundsWithGap = 0;
                 alarms.end();
@@ -49,9 +57,7 @@ final class GapOperator implements Runnable {
     /** Events that never reached the service must arrive without this. */
     private void approve() throws IOException, SQLException, InterruptedException {
         Gap gap = warren.recovery().gap().orElse(null);
-        if (gap != null
-                && gap.approvedBy() == null
-                && (gap.cause() == Gap.Cause.RESTORED || !gap.unknown().isEmpty())) {
+        if (gap != null && !Sql.select(database, WAITS, row -> true, gap.id()).isEmpty()) {
             log.warn("The operator approves the recovery of {}", gap);
             warren.recovery().recover(gap.id(), "chaos");
         }

@@ -79,6 +79,8 @@ final class HandlerRun implements AutoCloseable {
         Evidence evidence = Evidence.collect(databases, vhost, calls);
         var violations = new ArrayList<>(Checker.check(new Script(seed), evidence));
         violations.addAll(losses.violations());
+        violations.addAll(new LostBacklog(databases, vhost, folder).run(instances.getFirst(), environment()));
+        done.accept("lost a backlog together with the journal");
         if (resumedAfter.isEmpty()) {
             violations.add(new Violation(
                     Violation.Kind.NOT_RESUMED,

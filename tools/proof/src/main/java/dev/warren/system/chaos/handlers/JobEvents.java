@@ -19,5 +19,11 @@ final class JobEvents {
     @Event("job.followed-up.v1")
     record FollowedUp(UUID id, long message) {}
 
+    /** One for the first message of each transaction. No recovery can deliver it. */
+    @Event(value = Noted.TYPE, journal = false)
+    record Noted(long message) {
+        static final String TYPE = "job.noted.v1";
+    }
+
     private JobEvents() {}
 }

@@ -11,7 +11,9 @@ import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.local.Await;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.chaos.handlers.JobEvents.FollowedUp;
+import dev.warren.system.chaos.handlers.JobEvents.Noted;
 import dev.warren.system.chaos.handlers.JobEvents.Sequenced;
 import dev.warren.system.chaos.handlers.JobEvents.Submitted;
 import java.io.IOException;
@@ -54,7 +56,7 @@ final class JobService {
                         new Workload(warren, pool, folder), 0, Workload.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         var unusedToo = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
-                        new GapOperator(warren, Alarms.in(folder)),
+                        new GapOperator(warren, pool, Alarms.in(folder)),
                         0,
                         GapOperator.INTERVAL.toMillis(),
                         TimeUnit.MILLISECONDS);
@@ -66,11 +68,15 @@ final class JobService {
 
     private static WarrenBuilder service(ScriptedHandlers handlers) {
         return Warren.service(NAME)
-                .publishes(Submitted.class, Sequenced.class, FollowedUp.class)
+                .publishes(Submitted.class, Sequenced.class, FollowedUp.class, Noted.class)
                 .set("messaging.handlers.timeout", ScriptedHandlers.TIMEOUT)
                 .set("messaging.recovery.interval", MARKER_INTERVAL)
                 .retries(Submitted.class, RETRIES)
                 .retries(Sequenced.class, RETRIES)
+                .on(
+                        Noted.class,
+                        (it, transaction) ->
+                                Sql.update(transaction.connection(), "insert into notes values (?)", it.message()))
                 .on(FollowedUp.class, handlers::handleFollowUp)
                 .on(Submitted.class, submitted(handlers, DEFAULT))
                 .handler(

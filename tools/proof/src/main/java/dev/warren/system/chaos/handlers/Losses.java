@@ -9,7 +9,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Causes the faults that lose data or an instance, waits for the recovery, and judges the alarms. */
 final class Losses {
@@ -41,6 +44,14 @@ final class Losses {
     /** The ordered handler may have to wait for the messages that the frozen instance has received. */
     private static final String CONTINUED = """
             select from effects where at > ? and handler <> 'ORDERED' having count(distinct handler) = 3""";
+
+    private static final String IS_DELIVERED = "gap_id is not null and gap_approved_by is null and gap_offset >= 0";
+
+    private static final String WITHOUT_NOTE =
+            "select number from messages where number % " + Workload.BURST + " = 0 except table notes";
+
+    /** The notes that were missing when a gap was dismissed. */
+    private final Set<Long> dismissedNotes = new HashSet<>();
 
     private final Databases databases;
     private final Vhost vhost;
@@ -97,7 +108,7 @@ final class Losses {
                 .getFirst();
     }
 
-    /** Returns when the gap was reported and has closed. */
+    /** Returns when the gap was reported and delivered, and is dismissed. */
     void recoverFrom(Fault fault, Loss loss) throws IOException, SQLException {
         judgeAlarms("before " + fault);
         loss.cause();
@@ -107,8 +118,17 @@ final class Losses {
         if (isBrief) {
             Files.createFile(pause);
         }
+        var dismissals = new AtomicInteger();
         var lastOpen = new Instant[] {Instant.now()};
         boolean hasClosed = Await.until(Await.LIMIT, POLL, () -> {
+            if (exists("select from warren_markers where " + IS_DELIVERED)) {
+                dismissedNotes.addAll(databases.select(WITHOUT_NOTE, row -> row.number("number")));
+                dismissals.addAndGet(databases
+                        .select(
+                                "update warren_markers set gap_id = null where %s returning 1".formatted(IS_DELIVERED),
+                                row -> true)
+                        .size());
+            }
             if (alarms.isAnyOn() || count("warren_markers where gap_id is not null") > 0) {
                 lastOpen[0] = Instant.now();
             }
@@ -117,6 +137,8 @@ final class Losses {
         Files.deleteIfExists(pause);
         if (!hasClosed) {
             violations.add(new Violation(Violation.Kind.GAP_LEFT_OPEN, fault.toString()));
+        } else if (dismissals.get() == 0) {
+            violations.add(new Violation(Violation.Kind.GAP_CLOSED_WITHOUT_PROOF, fault.toString()));
         }
         judgedAlarms = alarms.raised().size();
     }
@@ -166,6 +188,12 @@ final class Losses {
     /** To be called at the end of the run. */
     List<Violation> violations() {
         judgeAlarms("after the last loss");
+        databases.select(WITHOUT_NOTE, row -> row.number("number")).stream()
+                .filter(it -> !dismissedNotes.contains(it))
+                .forEach(it -> violations.add(new Violation(Violation.Kind.EFFECT_LOST, "note " + it)));
+        violations.addAll(databases.select(
+                "select message from notes group by 1 having count(*) > 1",
+                row -> new Violation(Violation.Kind.EFFECT_REPEATED, "note " + row.number("message"))));
         return List.copyOf(violations);
     }
 }

@@ -24,6 +24,8 @@ record Violation(Kind kind, String detail) {
         /** Health reported a gap although nothing was lost. */
         FALSE_ALARM,
         LOSS_NOT_REPORTED,
+        /** A gap closed without a dismissal, although the journal lacks a type. */
+        GAP_CLOSED_WITHOUT_PROOF,
         GAP_LEFT_OPEN
     }
 

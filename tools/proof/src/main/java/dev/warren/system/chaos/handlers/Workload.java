@@ -3,6 +3,7 @@ package dev.warren.system.chaos.handlers;
 import dev.warren.Warren;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.RefusedException;
+import dev.warren.system.chaos.handlers.JobEvents.Noted;
 import dev.warren.system.chaos.handlers.JobEvents.Sequenced;
 import dev.warren.system.chaos.handlers.JobEvents.Submitted;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
     static final Duration INTERVAL = Duration.ofMillis(500);
 
     /** Messages in one transaction, so that batches form and ordered events have to wait. */
-    private static final int BURST = 4;
+    static final int BURST = 4;
 
     private static final int SUBJECTS = 13;
     private static final int ROLL_BACK_ONE_IN = 11;
@@ -60,6 +61,7 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
             long burst = Sql.select(connection, "select nextval('bursts')", row -> row.number("nextval"))
                     .getFirst();
             long subject = burst % SUBJECTS;
+            warren.publish(connection, new Noted(burst * BURST));
             for (long message = burst * BURST; message < (burst + 1) * BURST; message++) {
                 warren.publish(connection, new Submitted(message));
                 warren.publish(connection, new Sequenced(subject, message));

@@ -1,0 +1,52 @@
+package dev.warren;
+
+import dev.warren.messaging.recovery.Subscriber;
+import dev.warren.saga.SagaModel;
+import dev.warren.saga.Step;
+import dev.warren.saga.store.Programs;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Describes what sagas would repeat if a recovery delivered an event that was handled before a restore. */
+final class SagaRecoveryWarnings {
+
+    private static final List<String> OF_HANDLERS = List.of(
+            "If a recovered handler starts a saga, its participants may act on its commands a second time. If the handler publishes the event that starts it, its calls also get new idempotency keys");
+
+    /** For each saga's handler name, the warnings for an event type. */
+    private final Map<String, Function<String, List<String>>> bySaga = new HashMap<>();
+
+    SagaRecoveryWarnings(Programs programs, Events events) {
+        for (String saga : programs.names()) {
+            var warning = List.of(
+                    "Saga %s will send its commands with new ids, so its participants may act on them a second time"
+                            .formatted(saga));
+            SagaModel<?> model = programs.model(saga).orElse(null);
+            if (model == null) {
+                bySaga.put(Programs.handlerName(saga), type -> warning);
+                continue;
+            }
+            // An instance that the backup has keeps the ids of its commands.
+            var starts = model.starts().keySet().stream()
+                    .map(it -> withoutVersion(events.definition(it).name()))
+                    .toList();
+            boolean hasCommands =
+                    model.steps().stream().flatMap(Step::actions).anyMatch(Step.Publish.class::isInstance);
+            bySaga.put(
+                    Programs.handlerName(saga),
+                    type -> hasCommands && starts.contains(withoutVersion(type)) ? warning : List.of());
+        }
+    }
+
+    List<String> of(Subscriber subscriber) {
+        return bySaga.getOrDefault(subscriber.recipient().name(), type -> OF_HANDLERS)
+                .apply(subscriber.type());
+    }
+
+    /** Earlier versions reach the saga through upcasts. */
+    private static String withoutVersion(String type) {
+        return type.substring(0, type.lastIndexOf('.') + 1);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.warren.messaging.recovery;
+
+import static dev.warren.messaging.recovery.OpenGap.NEEDS_APPROVAL;
+import static dev.warren.messaging.recovery.OpenGap.NOT_STARTED;
+
+import dev.warren.messaging.recovery.Gap.Cause;
+import dev.warren.messaging.recovery.OpenGap.State;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The state machine of a gap. Pure. */
+final class GapRules {
+
+    /** The actor of a delivery that a setting has approved. */
+    static final String AUTOMATIC = "(automatic)";
+
+    sealed interface Input {}
+
+    /** @param gap what the finding would open if no gap were open */
+    record Found(OpenGap gap) implements Input {}
+
+    /** @param isLacking true if events stay missing and cannot all be queued, and false if none is missing */
+    record Compared(boolean isLacking, Coverage coverage, RecoverySettings settings) implements Input {}
+
+    record Approved(String actor) implements Input {}
+
+    record Delivered(String actor, Coverage coverage) implements Input {}
+
+    /** What the journal shows about the period of a gap. */
+    enum Coverage {
+        /** The service consumes nothing. No other proof exists, because a consumer cannot see who bypassed the journal. */
+        NOT_NEEDED,
+        NO_KNOWN_LIMIT,
+        LACKS_EVENTS,
+        LACKS_PERIOD
+    }
+
+    private GapRules() {}
+
+    /** Returns the gap after the input. Null stands for no gap. */
+    static @Nullable OpenGap next(@Nullable OpenGap gap, Input input) {
+        if (gap == null) {
+            return input instanceof Found it ? it.gap() : null;
+        }
+        boolean isDelivering = gap.state() == State.DELIVERING;
+        return switch (input) {
+            case Found it -> widen(gap, it.gap());
+            case Approved it -> gap.with(it.actor(), isDelivering ? gap.offset() : NOT_STARTED);
+            case Delivered it when !it.actor().equals(gap.approvedBy()) -> gap;
+            case Delivered it when !it.actor().equals(AUTOMATIC) && it.coverage() == Coverage.NO_KNOWN_LIMIT -> null;
+            case Delivered it -> gap.with(null, Math.max(0, gap.offset()));
+            case Compared it when isDelivering -> gap;
+            case Compared it when !it.isLacking() && isDisproved(gap, it.coverage()) -> null;
+            case Compared it
+            when isAutomatic(gap, it.settings()) ->
+                it.isLacking() ? gap.with(AUTOMATIC, NOT_STARTED) : gap.with(null, 0);
+            case Compared it -> gap.isReported() ? gap : gap.with(null, NEEDS_APPROVAL);
+        };
+    }
+
+    private static boolean isDisproved(OpenGap gap, Coverage coverage) {
+        return switch (coverage) {
+            case NOT_NEEDED -> true;
+            case NO_KNOWN_LIMIT -> gap.cause().isSuspicion();
+            case LACKS_EVENTS -> gap.cause() == Cause.DATABASE_RESTARTED && gap.state() != State.DELIVERED;
+            case LACKS_PERIOD -> !gap.isReported();
+        };
+    }
+
+    private static boolean isAutomatic(OpenGap gap, RecoverySettings settings) {
+        return gap.state() == State.NOTICED
+                && !gap.cause().isSuspicion()
+                && (gap.isUndone()
+                        ? gap.cause() == Cause.RESTORED && settings.repeatUndone()
+                        : settings.deliverMissed());
+    }
+
+    /** An earlier approval does not cover the new part, and a delivered part is not delivered again. */
+    private static OpenGap widen(OpenGap gap, OpenGap found) {
+        OpenGap pending = gap.state() == State.DELIVERED ? found : gap;
+        boolean needsApproval = pending.state() == State.WAITING
+                || found.state() == State.WAITING
+                || (found.cause().isSuspicion() && gap.isReported());
+        var queues = new HashSet<>(found.queues());
+        queues.addAll(pending.queues());
+        return new OpenGap(
+                found.id(),
+                found.cause().weight() > gap.cause().weight() ? found.cause() : gap.cause(),
+                found.noticedAt(),
+                found.isUndone() || pending.isUndone(),
+                found.broker() == null ? gap.broker() : found.broker(),
+                found.queues().isEmpty() || pending.queues().isEmpty() ? Set.of() : queues,
+                null,
+                needsApproval ? NEEDS_APPROVAL : NOT_STARTED);
+    }
+}
