@@ -10,6 +10,7 @@ import dev.warren.messaging.check.Deployment;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
+import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.runtime.InstanceMeters;
@@ -122,7 +123,7 @@ final class EngineOptions {
                             nodes,
                             tables,
                             transactions == null ? Transactions.of(tables) : transactions,
-                            List.of(Predecessors.FORGOTTEN),
+                            List.of(Predecessors.FORGOTTEN, WaitingEvents.FORGOTTEN),
                             ownMeters.registry().add(new Statistics.Meters()),
                             tracing,
                             new DatabaseClock(Clock.systemUTC())));

@@ -4,25 +4,21 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.batch.ServiceRuntime;
-import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 
@@ -51,19 +47,15 @@ public final class HeldEvents {
     private record Wait(Recipient recipient, Awaited awaited) {}
 
     private final Participant participant;
-    private final List<HandlerDefinition> handlers;
+
     private final DataSource database;
     private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
     private final Clock clock;
 
-    HeldEvents(
-            Participant participant,
-            List<HandlerDefinition> handlers,
-            DataSource database,
-            ServiceRuntime<?, ?, ?, ?, ?> runtime,
-            Clock clock) {
+    HeldEvents(Participant participant, DataSource database, ServiceRuntime<?, ?, ?, ?, ?> runtime, Clock clock) {
+
         this.participant = participant;
-        this.handlers = handlers;
+
         this.database = database;
         this.runtime = runtime;
         this.clock = clock;
@@ -93,7 +85,7 @@ public final class HeldEvents {
     /**
      * Stops waiting for an event and releases the events that were held back for it. Use it for an event that will
      * never arrive, for example after its queue was purged. If the event does arrive later, the handlers that waited
-     * for it skip it as a duplicate.
+     * for it skip it as a duplicate. They still wait for the earlier events that are held or being retried.
      *
      * @param event a message id from {@link #awaited}
      */
@@ -103,46 +95,18 @@ public final class HeldEvents {
                 .map(Wait::recipient)
                 .toList();
         for (var recipient : waiting.isEmpty() ? List.of(new Recipient(participant, null)) : waiting) {
-            Sql.transact(database, it -> new Inbox().insert(it, List.of(recipient.inboxId(event)), clock.instant()));
+
             release(recipient, event);
         }
     }
 
     private void release(Recipient recipient, UUID event) throws SQLException {
         runtime.relay(Sql.transact(database, transaction -> {
+            new Inbox().insert(transaction, List.of(recipient.inboxId(event)), clock.instant());
+            new WaitingEvents(recipient).bypass(transaction, event, clock.instant());
             var successors = new Turns(participant, recipient.name()).release(transaction, List.of(event));
             new Outbox().insert(transaction, successors, clock.instant());
             return successors;
         }));
-    }
-
-    /** Records which types are handled in order. A new one needs the broker: no handler may wait for what its queue has never got. */
-    void keepOrder(Waits.Task awaitBroker) throws SQLException, InterruptedException {
-        if (handlers.isEmpty()) {
-            // An instance that only publishes does not know which types the other instances consume.
-            return;
-        }
-        Set<String> types = handlers.stream()
-                .filter(HandlerDefinition::ordered)
-                .map(it -> new Turns(participant, it.givenName()).orderedType(it.type()))
-                .collect(Collectors.toSet());
-        var before = Sql.transact(database, Turns::types).keySet().stream()
-                .filter(new Turns(participant)::isOwnType)
-                .collect(Collectors.toSet());
-        var names = new Sql.Values("text", types.toArray());
-        if (!before.containsAll(types)) {
-            awaitBroker.run();
-            String insert = "insert into /*warren.*/ordered_types select unnest(?::text[]), ? on conflict do nothing";
-            Sql.transact(
-                    database,
-                    it -> Sql.update(it, insert, names, clock.instant().truncatedTo(ChronoUnit.MILLIS)));
-        }
-        if (!types.containsAll(before)) {
-            String delete = "delete from /*warren.*/ordered_types where type = any(?) and type <> all(?)";
-            Sql.transact(database, it -> Sql.update(it, delete, new Sql.Values("text", before.toArray()), names));
-            for (var wait : waits(Integer.MAX_VALUE)) {
-                release(wait.recipient(), wait.awaited().event());
-            }
-        }
     }
 }

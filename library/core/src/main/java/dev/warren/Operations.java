@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.consume.ServicePauses;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetterGroups;
 import dev.warren.messaging.encoding.Encodings;
 import dev.warren.messaging.encoding.ForeignMessage;
@@ -12,6 +13,7 @@ import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
+import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.migrations.BackgroundIndex;
 import dev.warren.messaging.runtime.Engine;
 import dev.warren.messaging.search.MessageKeys;
@@ -20,6 +22,7 @@ import dev.warren.messaging.search.SearchIndex;
 import dev.warren.messaging.search.StoredMessages;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.store.Programs;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -118,6 +121,15 @@ public final class Operations {
     @ApiStatus.Internal
     public Optional<ServicePauses> pauses() {
         return handlers().map(Handlers::pauses).or(engine.service().runtime()::deciderPauses);
+    }
+
+    /** Returns the names of the handlers that only other instances have. */
+    @ApiStatus.Internal
+    public List<String> otherHandlers() throws SQLException {
+        return Sql.transact(engine.dependencies().database(), engine.service().instances()::read)
+                .otherHandlers(Declared.Kind.HANDLER)
+                .map(it -> it.name().isEmpty() ? it.type() : it.name())
+                .toList();
     }
 
     public String service() {

@@ -4,6 +4,7 @@ import dev.warren.messaging.recovery.Subscriber;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
 import dev.warren.saga.store.Programs;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,14 @@ final class SagaRecoveryWarnings {
 
     private static final List<String> OF_HANDLERS = List.of(
             "If a recovered handler starts a saga, its participants may act on its commands a second time. If the handler publishes the event that starts it, its calls also get new idempotency keys");
+
+    private static final List<String> OF_OTHER_INSTANCES = List.of(
+            "If a saga of another instance starts again, its participants may act on its commands a second time");
+
+    private static final String COMPENSATED =
+            "An instance of saga %s that was compensated before the restore can now complete, although its calls stay undone";
+
+    private final List<String> ofHandlers = new ArrayList<>(OF_HANDLERS);
 
     /** For each saga's handler name, the warnings for an event type. */
     private final Map<String, Function<String, List<String>>> bySaga = new HashMap<>();
@@ -34,14 +43,20 @@ final class SagaRecoveryWarnings {
                     .toList();
             boolean hasCommands =
                     model.steps().stream().flatMap(Step::actions).anyMatch(Step.Publish.class::isInstance);
-            bySaga.put(
-                    Programs.handlerName(saga),
-                    type -> hasCommands && starts.contains(withoutVersion(type)) ? warning : List.of());
+            var ofStart = new ArrayList<>(hasCommands ? warning : List.of());
+            if (model.steps().stream().anyMatch(it -> it.isCall() && it.compensation() != null)) {
+                ofStart.add(COMPENSATED.formatted(saga));
+                ofHandlers.add(COMPENSATED.formatted(saga));
+            }
+            bySaga.put(Programs.handlerName(saga), type -> starts.contains(withoutVersion(type)) ? ofStart : List.of());
         }
     }
 
     List<String> of(Subscriber subscriber) {
-        return bySaga.getOrDefault(subscriber.recipient().name(), type -> OF_HANDLERS)
+        if (!Programs.isSaga(subscriber.handler())) {
+            return bySaga.isEmpty() ? List.of() : ofHandlers;
+        }
+        return bySaga.getOrDefault(subscriber.handler(), type -> OF_OTHER_INSTANCES)
                 .apply(subscriber.type());
     }
 

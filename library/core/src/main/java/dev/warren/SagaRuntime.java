@@ -64,10 +64,11 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
 
     /** Starts the engine, with the sagas as its decider if there are any. */
     void serve(Handlers.Application handlers) {
+        host.setRecoveryWarnings(new SagaRecoveryWarnings(engine.programs(), service.events())::of);
         if (service.sagas.isEmpty()) {
             host.start(service.participant(), service.contract(), handlers);
         } else {
-            host.setRecoveryWarnings(new SagaRecoveryWarnings(engine.programs(), service.events())::of);
+
             host.start(
                     new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
                     handlers);

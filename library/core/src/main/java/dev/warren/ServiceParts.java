@@ -4,12 +4,14 @@ import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.check.StartupCheck;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.outbox.CallersTransaction;
@@ -112,7 +114,7 @@ final class ServiceParts {
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
-                sagas.release::beforeStart,
+                it -> sagas.release.beforeStart(it, engine.service().instances().read(it)),
                 service.newestTypes()));
         return engine.service();
     }
@@ -133,8 +135,20 @@ final class ServiceParts {
             engine.service().awaitTables(timeout);
             lifecycle.start(Phase.APPLICATION, check::afterMigrations, check::close);
             answerRequests();
-            whenConnectionIsFree(timeout, () -> heldEvents().keepOrder(() -> awaitBroker(timeout)));
-            whenConnectionIsFree(timeout, () -> lifecycle.start(Phase.APPLICATION, repeats::start, repeats::close));
+            InstanceDeclarations instances = engine.service().instances();
+            var order = new OrderedTypes(engine.service().participant(), definitions, infrastructure.clock());
+            instances.declare(order.declarations());
+            instances.declare(sagas.release.declarations());
+            instances.observe(sagas.release);
+            whenConnectionIsFree(timeout, () -> {
+                if (Sql.transact(infrastructure.database(), order::hasNewType)) {
+                    awaitBroker(timeout);
+                }
+            });
+            instances.observe(order);
+            whenConnectionIsFree(timeout, instances::refresh);
+            whenConnectionIsFree(
+                    timeout, () -> lifecycle.start(Phase.APPLICATION, () -> repeats.start(instances), repeats::close));
             engine.progress().add(Unfinished.Kind.DUE, repeats::overdue);
             return commands;
         } catch (InterruptedException | RuntimeException e) {
@@ -196,7 +210,6 @@ final class ServiceParts {
     HeldEvents heldEvents() {
         return new HeldEvents(
                 engine.service().participant(),
-                definitions,
                 infrastructure.database(),
                 engine.service().runtime(),
                 infrastructure.clock());

@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class RecoveredSagasIT {
@@ -92,11 +94,19 @@ class RecoveredSagasIT {
         assertThat(Set.copyOf(keys)).as("a new event with the same key").hasSize(4);
     }
 
-    @Test
-    void a_deadline_waits_until_the_reply_that_a_restore_has_undone_is_recovered() throws Exception {
+    @ParameterizedTest
+    @ValueSource(classes = {Arrived.class, Shelve.class})
+    void a_deadline_waits_until_the_reply_that_a_restore_has_undone_is_recovered(Class<?> reply) throws Exception {
         var expected = SagaDefinition.of("expected", Pallet.class, Pallet::name)
-                .step("arrival", it -> it.completesOn(Arrived.class).timeout(Duration.ofSeconds(1)));
-        Supplier<WarrenBuilder> stock = () -> warehouse.service().saga(expected);
+                .step("arrival", it -> it.completesOn(reply).timeout(Duration.ofSeconds(1)));
+        Supplier<WarrenBuilder> stock = () -> warehouse
+                .service()
+                .saga(expected)
+                .publishes(Shelve.class)
+                .on(Arrived.class, (it, transaction) -> {
+                    Sql.select(transaction.connection(), "select pg_sleep(2)", row -> true);
+                    transaction.publish(new Shelve(it.pallet()));
+                });
         Warren before = warehouse.start(stock.get());
         warehouse.awaitExchanges(1);
         before.transact(it -> {
@@ -117,7 +127,9 @@ class RecoveredSagasIT {
                 .isEmpty());
         restored.recovery().recover(gap.id(), "alice");
 
-        warehouse.awaitNoGap(restored);
+        await().until(() -> warehouse
+                .texts("select key from warren_sagas where step is not null")
+                .isEmpty());
         assertThat(warehouse.texts("select status from warren_sagas")).containsExactly("COMPLETED");
     }
 }

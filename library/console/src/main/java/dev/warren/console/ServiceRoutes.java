@@ -116,13 +116,13 @@ final class ServiceRoutes {
         return call.operations().pauses().orElseThrow();
     }
 
-    private static String handler(Call call) {
+    private static String handler(Call call) throws SQLException {
         String name = call.parameters().text("name");
         var names = Stream.concat(
                         call.operations().statistics().handlers().stream().map(Statistics.Handler::name),
                         call.operations().decider().stream())
                 .toList();
-        if (!names.contains(name)) {
+        if (!names.contains(name) && !(call.operations().otherHandlers().contains(name) && isForService(call))) {
             throw Problem.notFound("There is no handler %s; the handlers are %s".formatted(name, names));
         }
         return name;

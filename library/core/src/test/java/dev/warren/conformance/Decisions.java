@@ -34,7 +34,8 @@ final class Decisions {
     private static final Set<Feature> ARRIVAL = union(PLAIN_JSON, of(UPCAST, CATCH_UP));
     private static final Set<Feature> CONSUMERS =
             union(HANDLER_OPTIONS, of(CONSUME_INTERCEPTOR, RETRIES, SAGA, STORED_DECIDER, DECIDER));
-    private static final Set<Feature> DEPLOYMENT = of(SEPARATE_SCHEMA, SEVERAL_INSTANCES);
+    private static final Set<Feature> DEPLOYMENT =
+            of(SEPARATE_SCHEMA, SEVERAL_INSTANCES, Feature.DIFFERENT_HANDLERS, Feature.ROLLING_RELEASE);
     private static final Set<Feature> REPAIRS =
             union(LETTER_ACTIONS, SAGA_ACTIONS, of(ERASURE, PAUSE, RETRY_NOW, SKIP_AWAITED));
 

@@ -138,6 +138,8 @@ final class Evidence {
                                         .distinct()
                                         .count()
                                 == 2);
+            case DIFFERENT_HANDLERS -> noted(feature, "the other instance kept its own events in order");
+            case ROLLING_RELEASE -> noted(feature, "the new release kept its events in order through a rollback");
             case RECOVERY, DATABASE_RESTORE -> noted(feature, "a gap had missing events, and their recovery closed it");
             case PAUSE -> noted(feature, "messages waited for each receiver, and none was called");
             case RETRY_NOW -> noted(feature, "a retry started an hour early");

@@ -44,6 +44,10 @@ enum Feature {
     JOURNAL_OFF,
     SEPARATE_SCHEMA,
     SEVERAL_INSTANCES,
+    /** A further instance has another handler, and none for the parcels. */
+    DIFFERENT_HANDLERS,
+    /** A release adds an ordered handler, an old instance restarts, and the release is rolled back. */
+    ROLLING_RELEASE,
     /** The recovery of events that the service's queues have lost. */
     RECOVERY,
     /** The recovery of events whose effects a restore has undone. */

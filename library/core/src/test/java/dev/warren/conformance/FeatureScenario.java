@@ -79,6 +79,7 @@ final class FeatureScenario {
         expectations.check("after the deliveries");
         operator.await(() -> evidence.missing(List.of(ORDERED)));
         evidence.collect();
+        changeInstances();
         if (features.has(STORED_DECIDER) && features.hasAny(Decisions.SAGA_ACTIONS)) {
             requireNoRepairOfDecider(others.getFirst().person());
         }
@@ -178,6 +179,30 @@ final class FeatureScenario {
         }
     }
 
+    /** Dead letters are parked and their successors held meanwhile. */
+    private void changeInstances() throws Exception {
+        if (system.consumers.other != null) {
+            system.consumers.other.keepOrderThroughRestart(operator);
+            expectations.check("after a restart beside another instance");
+        }
+        if (features.has(Feature.ROLLING_RELEASE)) {
+            try (var release = new OtherInstance(Feature.ROLLING_RELEASE, system)) {
+                release.start();
+                release.keepOrderThroughRestart(operator);
+                var parcels = Stream.generate(() -> ParcelWorkload.parcel(UUID.randomUUID(), 0))
+                        .limit(2)
+                        .toList();
+                new ParcelWorkload(features.without(RECURRING), system, operator).publish(parcels);
+
+                new Expectations(features.without(RECURRING), system, operator)
+                        .live()
+                        .handled(parcels);
+                expectations.check("while both releases run");
+            }
+            expectations.check("after the rollback");
+        }
+    }
+
     private void endOutage() throws Exception {
         operator.await("the handler's breaker opens", () -> isOpen("handler "));
         if (features.acts(SAGA)) {
@@ -271,6 +296,11 @@ final class FeatureScenario {
 
     private void finish() throws Exception {
         if (features.has(RECURRING)) {
+            system.publishers.close();
+            Sql.update(
+                    system.database.direct,
+                    "update %s set removed_before = now()"
+                            .formatted(system.outbox().replace("outbox", "warren_instances")));
             // A release without the schedules withdraws their next occurrences.
             system.publishers.start();
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The running instances of one service. */
 final class Instances implements AutoCloseable {
@@ -18,6 +19,10 @@ final class Instances implements AutoCloseable {
     }
 
     final List<Warren> running = new ArrayList<>();
+
+    /** Starts after these instances, and stops with them. */
+    @Nullable
+    OtherInstance other;
 
     private final int count;
     private final IntFunction<WarrenBuilder> service;
@@ -46,6 +51,20 @@ final class Instances implements AutoCloseable {
     /** @param release changes the service until its next start */
     void start(UnaryOperator<WarrenBuilder> release) throws InterruptedException {
         close();
+        add(release);
+        if (other != null) {
+            other.start();
+        }
+    }
+
+    void restartLast() throws InterruptedException {
+        running.removeLast().close();
+        pools.removeLast().close();
+        add(UnaryOperator.identity());
+        awaitBroker();
+    }
+
+    private void add(UnaryOperator<WarrenBuilder> release) throws InterruptedException {
         while (running.size() < count) {
             pools.add(new TrackingPool(jdbcUrl));
             meters.add(new SimpleMeterRegistry());
@@ -78,6 +97,9 @@ final class Instances implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
+        if (other != null) {
+            other.close();
+        }
         while (!running.isEmpty()) {
             running.removeLast().close();
         }

@@ -67,6 +67,9 @@ final class ParcelSystem implements AutoCloseable {
                     service::start);
             publishers = consumers;
         }
+        if (features.has(Feature.DIFFERENT_HANDLERS)) {
+            consumers.other = new OtherInstance(Feature.DIFFERENT_HANDLERS, this);
+        }
         createTables(service.schema());
         Sql.update(database.direct, "alter table effects add transaction bigint default txid_current()");
         broker.channel.exchangeDeclare(Parcels.EXISTING_EXCHANGE, "fanout", true);

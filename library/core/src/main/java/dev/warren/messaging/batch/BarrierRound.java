@@ -26,9 +26,9 @@ final class BarrierRound {
     private static final String COPIES = """
             select from /*warren.*/outbox
             where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
-              and exchange = ? and routing_key = any(?) limit 1""";
+              and (? or (exchange = ? and routing_key = any(?))) limit 1""";
 
-    final List<QueueProgress> queues;
+    List<QueueProgress> queues;
 
     private final String exchange;
     private final DataSource database;
@@ -40,6 +40,7 @@ final class BarrierRound {
 
     private @Nullable Instant result;
     private boolean awaitsCopies;
+    private boolean followsRecovery;
     private volatile String obstacle = "the broker or the database";
 
     /** @param exchange through which the service sends copies to its own queues */
@@ -74,7 +75,7 @@ final class BarrierRound {
             awaited = now;
         }
         var names = Sql.array("text", queues, it -> it.queue);
-        awaitsCopies = !Sql.select(database, COPIES, row -> true, now, awaited, exchange, names)
+        awaitsCopies = !Sql.select(database, COPIES, row -> true, now, awaited, followsRecovery, exchange, names)
                 .isEmpty();
         if (awaitsCopies) {
             obstacle = "copies of messages in the outbox";
@@ -84,12 +85,14 @@ final class BarrierRound {
         return Optional.empty();
     }
 
-    /** Makes the round wait for the messages that arrive until now as well. */
-    void restart(String reason) {
+    /** Starts over for all queues and the whole outbox, because a recovered handler may publish the saga's reply. */
+    void awaitRecovery(List<QueueProgress> all) {
+        queues = all;
+        followsRecovery = true;
         awaited = machine.now();
         result = null;
         awaitsCopies = false;
-        obstacle = reason;
+        obstacle = "the recovery or dismissal of missing events";
     }
 
     Unfinished unfinished() {

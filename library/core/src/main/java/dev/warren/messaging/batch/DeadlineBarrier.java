@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,8 @@ final class DeadlineBarrier {
     private final Resources resources;
     private final Deliveries deliveries;
     private final QueueProbe probe;
-    private final Predicate<String> awaitsRecovery;
+    private final Function<String, QueueProgress> progressOf;
+    private final RestoreStatus recovery;
     private final Map<String, QueueProgress> queues = new HashMap<>();
     private final Map<String, Set<QueueProgress>> queuesByHandler = new HashMap<>();
     private final Map<String, BarrierRound> rounds = new ConcurrentHashMap<>();
@@ -63,31 +64,28 @@ final class DeadlineBarrier {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private volatile boolean isStopped;
 
-    /**
-     * Call it when the deliveries have all their routes.
-     *
-     * @param awaitsRecovery whether a saga's queue lacks events that a recovery may deliver
-     */
+    /** Call it when the deliveries have all their routes. */
     DeadlineBarrier(
             Participant service,
             Resources resources,
             Deliveries deliveries,
             OpenDeliveries open,
-            Predicate<String> awaitsRecovery) {
-        this.awaitsRecovery = awaitsRecovery;
+            RestoreStatus recovery) {
+        this.recovery = recovery;
         this.service = service;
         this.resources = resources;
         this.deliveries = deliveries;
         probe = new QueueProbe(resources.configuration().prefetch());
         var reports = new ConsumerReports(resources.database(), UUID.randomUUID());
+        progressOf = queue ->
+                queues.computeIfAbsent(queue, it -> new QueueProgress(it, open, probe, reports, resources.machine()));
         for (String type : service.consumes()) {
             for (Route route : deliveries.routes(type)) {
                 if (route instanceof DeciderRoute) {
                     var own = queuesByHandler.computeIfAbsent(
                             Objects.requireNonNullElse(route.recipient().name(), DECIDER), it -> new HashSet<>());
                     for (String queue : queuesOf(route, type)) {
-                        own.add(queues.computeIfAbsent(
-                                queue, it -> new QueueProgress(it, open, probe, reports, resources.machine())));
+                        own.add(progressOf.apply(queue));
                     }
                 }
             }
@@ -173,9 +171,16 @@ final class DeadlineBarrier {
         }
         wanted.forEach(it -> attempt(it::advance));
         rounds.forEach((handler, round) -> {
-            if (!handler.equals(DECIDER) && round.queues.stream().anyMatch(it -> awaitsRecovery.test(it.queue))) {
-                round.restart("the recovery or dismissal of missing events");
-                return;
+            if (!handler.equals(DECIDER)) {
+                if (!recovery.isChecked()) {
+                    return;
+                }
+                if (queuesByHandler.getOrDefault(handler, Set.of()).stream()
+                        .anyMatch(it -> recovery.lacksEvents(it.queue))) {
+                    round.awaitRecovery(
+                            service.queues().keySet().stream().map(progressOf).toList());
+                    return;
+                }
             }
             attempt(() -> round.advance().ifPresent(time -> {
                 rounds.remove(handler);

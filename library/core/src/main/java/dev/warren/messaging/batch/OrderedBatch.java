@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +125,10 @@ final class OrderedBatch<I, S> {
             orderedTypes = Turns.types(transaction);
         }
         var turns = new Turns(recipient(event).service(), recipient(event).name());
-        if (!turns.holdLocked(transaction, event.heard().id(), incoming.delivery(), orderedTypes, now)) {
+        Predicate<UUID> isPending = id -> byInboxId.containsKey(id)
+                && !fold.isHandled(id)
+                && !predecessors(event).contains(id);
+        if (!turns.holdLocked(transaction, event.heard().id(), incoming.delivery(), orderedTypes, isPending, now)) {
             return false;
         }
         fold.addHeld(event);

@@ -289,14 +289,14 @@ public final class ServiceRuntime<E, K extends Comparable<K>, S, I, F> {
 
     /** Lets the monitor see the deadlines and the queues, and the deadlines wait for the queues. Call it before the start. */
     public void reportTo(ProgressMonitor progress, OpenDeliveries open) {
-        reportTo(progress, open, queue -> false);
+        reportTo(progress, open, RestoreStatus.NONE);
     }
 
-    /** @param holdsDeadlines whether the deadlines of a queue's saga wait for a recovery */
+    /** Also lets the deadlines of sagas wait for a recovery. */
     @ApiStatus.Internal
-    public void reportTo(ProgressMonitor progress, OpenDeliveries open, Predicate<String> holdsDeadlines) {
-        decider.ifPresent(it -> it.watchDeadlines(
-                new DeadlineBarrier(participant, resources, deliveries, open, holdsDeadlines), progress));
+    public void reportTo(ProgressMonitor progress, OpenDeliveries open, RestoreStatus restore) {
+        decider.ifPresent(it ->
+                it.watchDeadlines(new DeadlineBarrier(participant, resources, deliveries, open, restore), progress));
         var queues = new TreeSet<>(participant.queues().keySet());
         queues.addAll(participant.routes().queues());
         queues.add(participant.deadQueue());

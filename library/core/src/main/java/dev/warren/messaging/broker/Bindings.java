@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,7 @@ public final class Bindings implements Upkeep {
         void run(Connection connection) throws IOException, InterruptedException;
     }
 
+    private volatile Predicate<String> isNeededByPeer = type -> false;
     private volatile Check check = connection -> {};
     private final Participant participant;
     private final ManagementApi management;
@@ -125,6 +127,12 @@ public final class Bindings implements Upkeep {
     @ApiStatus.Internal
     public void alsoCheck(Check further) {
         check = further;
+    }
+
+    /** Names the types that another instance handles from the service's queue. */
+    @ApiStatus.Internal
+    public void keepBound(Predicate<String> types) {
+        isNeededByPeer = types;
     }
 
     public void measure(MeterRegistry meters) {
@@ -256,6 +264,7 @@ public final class Bindings implements Upkeep {
         // An earlier release may have handled these types from the service's queue.
         var moved = new ArrayList<>(participant.bindings());
         moved.removeAll(participant.bindings(participant.queue()));
+        moved.removeIf(it -> isNeededByPeer.test(it.routingKey()));
         for (Binding binding : moved) {
             channel.queueUnbind(participant.queue(), binding.exchange(), binding.routingKey());
         }

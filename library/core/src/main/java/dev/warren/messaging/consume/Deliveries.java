@@ -7,6 +7,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.replay.CatchUp;
 import dev.warren.messaging.retry.UnknownTypes;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,6 +69,16 @@ public final class Deliveries {
         var created = new ConsumerGate(isOutageKnown, probe, acknowledgements::unfinished);
         gate = created;
         return created;
+    }
+
+    /** Lets messages wait for the handlers of other instances. */
+    public void shareWith(InstanceDeclarations instances) {
+        router.peers.shareWith(instances);
+    }
+
+    /** Describes the messages that wait for a handler which no running instance has. */
+    public Optional<String> waitingForInstance() {
+        return router.peers.waiting();
     }
 
     public Listener.Gate gate() {

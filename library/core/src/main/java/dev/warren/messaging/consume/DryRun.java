@@ -28,7 +28,7 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
     @Override
     public boolean skips(DeadLetter letter) {
         try {
-            return !router.decode(letter).route().isTransactional();
+            return router.isForPeer(letter) || !router.decode(letter).route().isTransactional();
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError reportedByTheDryRun) {
             return false;
         }

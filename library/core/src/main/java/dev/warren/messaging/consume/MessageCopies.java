@@ -9,7 +9,9 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
+import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
@@ -73,6 +75,22 @@ final class MessageCopies {
             context.suspects().clear(transaction, event.inboxId());
             return event;
         });
+    }
+
+    /** A retry queue cannot be searched, so the database must know that an ordered event is unfinished. */
+    void noteWaiting(IncomingEvent event) throws AbandonedException {
+        var properties = event.delivery().properties();
+        if (Predecessors.areNamed(properties)) {
+            outages.transact(event.delivery(), transaction -> {
+                new WaitingEvents(event.route().recipient())
+                        .add(
+                                transaction,
+                                event.event().id(),
+                                properties,
+                                context.machine().now());
+                return event;
+            });
+        }
     }
 
     /** Stores the retry or the dead letter of a delivery. */
@@ -183,7 +201,7 @@ final class MessageCopies {
      *
      * @param inboxId recorded as handled by the service, if no unnamed handler will do that; otherwise null
      */
-    void forward(Delivery delivery, List<Route> routes, @Nullable UUID inboxId) throws AbandonedException {
+    void forward(Delivery delivery, List<Destination> routes, @Nullable UUID inboxId) throws AbandonedException {
         if (routes.isEmpty()) {
             return;
         }

@@ -8,8 +8,11 @@ import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Heard;
+import dev.warren.messaging.events.PlainMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.retry.UnknownTypes;
 import dev.warren.messaging.tracing.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -19,10 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes each delivery and finds its route. Thread-safe once all routes are added. */
 final class Router {
+    private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
+
+    final PeerRouting peers;
     private final ServiceContext context;
     private final Participant service;
     private final EventMessages<?> messages;
@@ -43,6 +51,7 @@ final class Router {
         this.context = context;
         this.service = context.service();
         this.messages = messages;
+        peers = new PeerRouting(service);
         this.unknownTypes = unknownTypes;
         this.settlement = settlement;
     }
@@ -84,7 +93,9 @@ final class Router {
         try {
             event = messages.read(delivery.properties(), delivery.body());
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-            if (!isUnknown || !isPostponed(queue, delivery)) {
+            if (peers.mayRead(delivery)) {
+                settlement.postpone(source(queue, delivery), FOR_PEER, Optional.empty());
+            } else if (!isUnknown || !isPostponed(queue, delivery)) {
                 settlement.fail(source(queue, delivery), Outcome.Failed.thrown(e, Retries.DEFAULT));
             }
             return;
@@ -109,21 +120,45 @@ final class Router {
             }
             return;
         }
+        // Each instance reads the journal for its own handlers.
+        boolean isCatchUp = isReplay && !delivery.envelope().getExchange().equals(service.ownExchange());
+        List<Declared> elsewhere = isCatchUp || recipient(queue, delivery).name() != null
+                ? List.of()
+                : peers.sharing(delivery, event.type());
+        if (elsewhere.stream().anyMatch(it -> it.name().isEmpty())) {
+            settlement.postpone(source(queue, delivery), FOR_PEER, Optional.empty());
+            return;
+        }
+        boolean isForPeers = !elsewhere.isEmpty()
+                && (!isAddressed(queue, delivery) || unnamed(event.type()).isEmpty())
+                && (isReplay || messages.isForeign(delivery));
         var local = routes.stream()
                 .filter(it -> !hasOwnQueue(it) || it.queue().equals(queue))
                 .findFirst();
         var incoming =
                 local.map(it -> incoming(it, delivery, event, context.machine().tracing()));
-        if (routes.size() == 1 && incoming.isPresent() && !isReplay) {
+        if (routes.size() == 1 && incoming.isPresent() && !isReplay && !isForPeers) {
             incoming.get().route().execute(incoming.get());
             return;
         }
         // All history takes this way, which keeps it in order.
-        var others =
-                routes.stream().filter(it -> local.filter(it::equals).isEmpty()).toList();
+        var others = new ArrayList<Destination>();
+        routes.stream()
+                .filter(it -> local.filter(it::equals).isEmpty())
+                .forEach(it -> others.add(new Destination(it.recipient(), it.queue())));
+        if (isForPeers) {
+            elsewhere.forEach(it -> others.add(peers.destination(it)));
+        }
         boolean isLast = recipient(queue, delivery).name() == null
                 && unnamed(event.type()).isEmpty();
-        settlement.forward(delivery, others, isLast ? event.id() : null, incoming);
+        UUID forwarded = isCatchUp ? forwardedId(event, others) : event.id();
+        settlement.forward(delivery, others, isLast ? forwarded : null, incoming);
+    }
+
+    /** Of the instances that catch up at once, only those with the same handlers may skip each other's copies. */
+    private UUID forwardedId(Heard event, List<Destination> handlers) {
+        String queues = handlers.stream().map(Destination::queue).sorted().collect(Collectors.joining(" "));
+        return new Recipient(service, queues).inboxId(event.id());
     }
 
     /**
@@ -150,7 +185,7 @@ final class Router {
 
     /** Also takes the retries and dead letters from a release in which another handler consumed the queue. */
     private Optional<Route> ofReservedQueue(Delivery delivery, String type) {
-        return Optional.ofNullable(Headers.text(delivery.properties(), "warren-source-queue"))
+        return Optional.ofNullable(PlainMessages.sourceQueue(delivery.properties()))
                 .map(service.routes().reserved()::get)
                 .flatMap(reserved -> routes(type).stream()
                         .filter(it -> it.queue().equals(reserved.returnQueue()))
@@ -191,7 +226,9 @@ final class Router {
     }
 
     private boolean isPostponed(String queue, Delivery delivery) {
-        var postponement = unknownTypes.postponement(delivery);
+        var postponement = peers.mayHandle(recipient(queue, delivery), delivery)
+                ? Optional.of(FOR_PEER)
+                : unknownTypes.postponement(delivery);
         postponement.ifPresent(it -> settlement.postpone(
                 source(queue, delivery),
                 it,
@@ -216,6 +253,13 @@ final class Router {
         Span span = tracing.processing(route.queue(), delivery);
         return new IncomingEvent(
                 route, delivery, event, route.recipient().inboxId(event.id()), span, settlement::settle);
+    }
+
+    /** Returns whether only another instance has the handler of a dead letter. */
+    boolean isForPeer(DeadLetter letter) {
+        var recipient = Recipient.of(service, letter.handler());
+        return peers.handlers(recipient, letter.type())
+                .anyMatch(it -> recipient.name() != null || it.name().isEmpty());
     }
 
     /** Decodes a dead letter for a dry run. Throws what a delivery would fail with. */

@@ -78,6 +78,7 @@ final class Settlement {
                                 failed.reason());
                         finish(event, Outcome.Done.HANDLED);
                     } else {
+                        copies.noteWaiting(event);
                         store(source, failed.classified(), failed, route.returning(event));
                     }
                     // Only now, or another suspect could crash the process while this one has no counter.
@@ -131,7 +132,7 @@ final class Settlement {
     }
 
     /** Copies a delivery to the queues of other routes, and then passes it on here or acknowledges it. */
-    void forward(Delivery delivery, List<Route> others, @Nullable UUID inboxId, Optional<IncomingEvent> local) {
+    void forward(Delivery delivery, List<Destination> others, @Nullable UUID inboxId, Optional<IncomingEvent> local) {
         submit(delivery, () -> {
             copies.forward(delivery, others, inboxId);
             local.ifPresentOrElse(event -> event.route().execute(event), () -> acknowledgements.finish(delivery));

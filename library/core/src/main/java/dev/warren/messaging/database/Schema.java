@@ -23,7 +23,8 @@ public record Schema(@Nullable String name) {
             inbox outbox publishing suspects dead_letters dead_letter_audit redrives erased_subjects caught_up
             ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit
             warren_services warren_saga_definitions warren_saga_calls warren_pauses warren_markers
-            warren_subscriptions warren_consumers warren_returning_messages warren_queues""".split("\\s"));
+            warren_subscriptions warren_consumers warren_returning_messages warren_queues warren_instances
+            warren_waiting_events""".split("\\s"));
 
     private interface Wrapper {
         Object wrapped();

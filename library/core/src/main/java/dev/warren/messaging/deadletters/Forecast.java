@@ -28,7 +28,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param matching the number of parked dead letters that match the filter
  * @param failing the number that would fail again, by failure reason
  * @param skipped the number that were not tried, because the work of a non-transactional handler cannot be rolled back,
- *     or because they are events that the broker refused
+ *     because only other instances have their handler, or because they are events that the broker refused
  * @param warnings what a recovery would repeat, as sentences; empty for a redrive
  * @since 0.1.0
  */

@@ -10,6 +10,7 @@ import dev.warren.messaging.encoding.ContentTypes;
 import dev.warren.messaging.encoding.ForeignMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,26 @@ public record PlainMessages(Routes routes, Map<String, String> aliases) {
     /** Records the source queue in a delivery, because it may return through the service's queue before it is read. */
     public static Delivery from(String queue, Delivery delivery) {
         return with(delivery, Headers.with(delivery.properties(), QUEUE, queue));
+    }
+
+    @ApiStatus.Internal
+    public static @Nullable String sourceQueue(BasicProperties properties) {
+        return Headers.text(properties, QUEUE);
+    }
+
+    /** Returns the names that can be the alias of a message. */
+    @ApiStatus.Internal
+    public static List<String> names(Delivery delivery) {
+        String key = Objects.requireNonNullElse(
+                Headers.text(delivery.properties(), ROUTING_KEY),
+                delivery.envelope().getRoutingKey());
+        try {
+            return Stream.concat(
+                            new PlainMessage(delivery.properties(), delivery.body()).types().stream(), Stream.of(key))
+                    .toList();
+        } catch (UnreadableMessageException reportedWhenRead) {
+            return List.of(key);
+        }
     }
 
     /** Undoes {@link #identified}. Returns null unless the message is from a source and has no envelope. */

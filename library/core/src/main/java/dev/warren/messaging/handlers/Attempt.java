@@ -220,7 +220,8 @@ final class Attempt {
             }
         }
         new Inbox().remove(transaction, unhandled);
-        released.addAll(release(turns, transaction, predecessors, now));
+        released.addAll(
+                release(turns, transaction, predecessors, environment.machine().now()));
         if (called) {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             FailPoint.BEFORE_COMMIT.reached();

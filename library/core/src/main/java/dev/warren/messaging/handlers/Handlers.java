@@ -19,6 +19,8 @@ import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.limit.RateLimit;
 import dev.warren.messaging.ordering.CatchUpOrder;
@@ -45,6 +47,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +57,9 @@ import org.slf4j.LoggerFactory;
 public final class Handlers implements QueueConsumer {
 
     private static final Logger log = LoggerFactory.getLogger(Handlers.class);
+    private static final String HAS_ORDER =
+            "select from /*warren.*/ordered_types union all select from /*warren.*/held_events limit 1";
+
     /** The key of the default handlers' workers; no handler has an empty name. */
     private static final String DEFAULT = "";
 
@@ -107,7 +113,9 @@ public final class Handlers implements QueueConsumer {
     private final Monitor monitor;
     private final Invoker invoker;
     private final ServicePauses pauses;
-    private final CatchUpOrder journal;
+    private final HandlerCatchUp journal;
+    private volatile boolean hasOrderedTypes;
+    private volatile Sql.Work<Peers> peers = transaction -> Peers.NONE;
     private final Map<String, Guard> guards = new HashMap<>();
 
     /** @deprecated The runtime owns the path of deliveries and passes it to the other constructor. */
@@ -146,8 +154,16 @@ public final class Handlers implements QueueConsumer {
         service = environment.service();
         shutdownTimeout = settings.shutdownTimeout();
         this.deliveries = deliveries;
-        journal = new CatchUpOrder(
-                deliveries.journal(), orderedHandlers(), environment.machine().clock());
+        hasOrderedTypes = !orderedHandlers().isEmpty();
+        journal = new HandlerCatchUp(
+                new CatchUpOrder(
+                        deliveries.journal(),
+                        orderedHandlers(),
+                        environment.machine().clock()),
+                application.handlers().stream()
+                        .map(HandlerDefinition::name)
+                        .distinct()
+                        .toList());
         var broker =
                 new HandlerQueues.Broker(source.link(), source.bindings(), configuration.prefetch(), deliveries.gate());
         queues = new HandlerQueues(service, application, broker, deliveries::receive);
@@ -201,6 +217,11 @@ public final class Handlers implements QueueConsumer {
         Waits.thread("handler-timer", this::inspect).start();
     }
 
+    @ApiStatus.Internal
+    public void shareWith(InstanceDeclarations instances) {
+        peers = instances::read;
+    }
+
     private List<OrderedHandler> orderedHandlers() {
         return application.handlers().stream()
                 .filter(HandlerDefinition::ordered)
@@ -215,9 +236,13 @@ public final class Handlers implements QueueConsumer {
     public List<String> checkStoredState() throws SQLException {
         List<String> problems = Sql.transact(environment.database(), application.storedStateCheck());
         if (problems.isEmpty() && service.catchesUp()) {
-            Sql.transact(environment.database(), journal::begin);
+            Sql.transact(environment.database(), it -> journal.begin(it, peers.in(it)));
         }
         if (problems.isEmpty() && !queues.names().isEmpty()) {
+            // Events can still be held for a type that this release has removed or no longer orders.
+            hasOrderedTypes = hasOrderedTypes
+                    || !Sql.select(environment.database(), HAS_ORDER, row -> true)
+                            .isEmpty();
             followPauses();
         }
         return problems;
@@ -282,7 +307,7 @@ public final class Handlers implements QueueConsumer {
     public void start() {
         sources.start();
         queues.start();
-        if (application.handlers().stream().anyMatch(HandlerDefinition::ordered)) {
+        if (hasOrderedTypes) {
             var sweep = new HeldEventSweep(service, environment.database(), environment.relay());
             Waits.thread("held-events", () -> sweep.run(environment.machine(), stopping))
                     .start();

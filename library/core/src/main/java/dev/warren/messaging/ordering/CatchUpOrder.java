@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class CatchUpOrder implements CatchUp.Handler {
 
-    private static final String BEGIN = """
-            insert into /*warren.*/ordered_types select unnest(?::text[]), 'epoch'
-            where not exists (select from /*warren.*/caught_up) on conflict do nothing""";
+    private static final String BEGIN =
+            "insert into /*warren.*/ordered_types select unnest(?::text[]), 'epoch' on conflict do nothing";
 
     private static final String END =
             "update /*warren.*/ordered_types set since = ? where type = ? and since = 'epoch'";
@@ -54,7 +53,7 @@ public final class CatchUpOrder implements CatchUp.Handler {
         this.clock = clock;
     }
 
-    /** Call it before the first delivery. It changes nothing once the service has caught up. */
+    /** Call it before the first delivery, if the instance will catch up. */
     public int begin(Connection transaction) throws SQLException {
         return Sql.update(transaction, BEGIN, Sql.array("text", handlers, OrderedHandler::row));
     }

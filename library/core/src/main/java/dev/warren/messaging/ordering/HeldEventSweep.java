@@ -103,11 +103,18 @@ public final class HeldEventSweep {
             var awaited = Turns.predecessor(held.properties(), since);
             boolean isExpired = awaited.filter(it -> !Turns.mayStillArrive(it, held.properties(), since, now))
                     .isPresent();
-            if (awaited.isPresent() && !isExpired && !held.isPredecessorHandled()) {
+            // The type of the event that it waits for may no longer be ordered.
+            var recipient = Recipient.of(service, held.properties());
+            boolean isAwaited = Predecessors.ofTypes(held.properties(), since.keySet())
+                    .anyMatch(it -> recipient.inboxId(it.id()).toString().equals(held.waitsFor()));
+            if (awaited.isPresent() && isAwaited && !isExpired && !held.isPredecessorHandled()) {
                 continue;
             }
             List<Message> released = Sql.transact(database, transaction -> {
-                if (awaited.isPresent() && turns.isStuck(transaction, awaited.get())) {
+                if (isAwaited
+                        && !held.isPredecessorHandled()
+                        && awaited.isPresent()
+                        && turns.isStuck(transaction, awaited.get())) {
                     return List.<Message>of();
                 }
                 var successors = turns.releaseBehind(transaction, List.of(held.waitsFor()));

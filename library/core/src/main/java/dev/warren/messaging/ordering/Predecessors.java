@@ -90,6 +90,18 @@ public final class Predecessors {
                 .toList();
     }
 
+    /** Returns the properties of an event that is to wait for another predecessor. */
+    static BasicProperties replaceLast(BasicProperties properties, Predecessor last) {
+        var others = read(String.valueOf(Headers.text(properties, HEADER)))
+                .filter(it -> !it.type().equals(last.type()));
+        return Headers.with(
+                properties,
+                HEADER,
+                Stream.concat(others, Stream.of(last))
+                        .map(Predecessor::toString)
+                        .collect(Collectors.joining(" ")));
+    }
+
     static boolean isId(String text) {
         return ID.matcher(text).matches();
     }
@@ -100,9 +112,11 @@ public final class Predecessors {
 
     /** The last of one of these types; it has waited for all before it. */
     static Optional<Predecessor> last(BasicProperties properties, Set<String> types) {
-        return read(String.valueOf(Headers.text(properties, HEADER)))
-                .filter(it -> types.contains(it.type()))
-                .reduce((older, newer) -> newer);
+        return ofTypes(properties, types).reduce((older, newer) -> newer);
+    }
+
+    static Stream<Predecessor> ofTypes(BasicProperties properties, Set<String> types) {
+        return read(String.valueOf(Headers.text(properties, HEADER))).filter(it -> types.contains(it.type()));
     }
 
     private static Stream<Predecessor> read(String header) {

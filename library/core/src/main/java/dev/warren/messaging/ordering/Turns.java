@@ -13,8 +13,10 @@ import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.ordering.Predecessors.Predecessor;
 import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.retry.FailedMessages;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
@@ -63,7 +66,7 @@ public record Turns(Participant participant, @Nullable String handler) {
 
     private static final String STANDING = """
             with letters as (
-                select status from /*warren.*/dead_letters
+                select status, properties from /*warren.*/dead_letters
                 where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? and not exists (
                     select from /*warren.*/warren_services
                     where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) end)
@@ -71,8 +74,8 @@ public record Turns(Participant participant, @Nullable String handler) {
                 when exists (select from /*warren.*/inbox where message_id = named) then 'DONE'
                 when exists (select from /*warren.*/held_events where message_id = named::text)
                   or exists (select from letters where status in ('PARKED', 'REDRIVEN')) then 'STUCK'
-                when exists (select from letters) then 'DONE'
-                else 'UNSEEN' end as standing
+                when exists (select from letters) then 'DISCARDED'
+                else 'UNSEEN' end as standing, (select properties from letters limit 1)
             from (values (?::uuid)) as event (named)""";
 
     /** A predecessor of an ordered type has waited for all before it. The server plans a query with arrays anew each time. */
@@ -94,14 +97,17 @@ public record Turns(Participant participant, @Nullable String handler) {
     private static final String HOLD = """
             insert into /*warren.*/held_events values (?, ?, ?, ?, ?) on conflict (message_id) do update set waits_for = excluded.waits_for""";
 
-    /** With a stretch of those behind them: one way over the broker for each would never catch up with a busy subject. */
+    /**
+     * With a stretch of those behind them: one way over the broker for each would never catch up with a busy subject.
+     * Several instances would each get a part of the stretch and hold it again, so they get one event at a time.
+     */
     private static final String RELEASE = """
             with recursive line as (
                 select message_id, 1 as place, octet_length(body) as bytes from /*warren.*/held_events where waits_for = any(?)
                 union all
                 select behind.message_id, place + 1, bytes + octet_length(body)
                 from line join /*warren.*/held_events as behind on behind.waits_for = line.message_id
-                where place < 100 and bytes + octet_length(body) < 32768),
+                where place < 100 and bytes + octet_length(body) < 32768 and not %s),
             released as (
                 delete from /*warren.*/held_events using line where held_events.message_id = line.message_id returning place, line.message_id, properties, body),
             -- A saga's deadline waits for a held event, which can now fail before the saga sees it. The event returns only
@@ -109,12 +115,16 @@ public record Turns(Participant participant, @Nullable String handler) {
             returned as (
                 update /*warren.*/warren_returning_messages set returns_at = clock_timestamp() + interval '30 seconds'
                 where inbox_id = any(array(select message_id::uuid from released)))
-            select place, message_id, properties, body, now() from released order by place""";
+            select place, message_id, properties, body, now() from released order by place""".formatted(InstanceDeclarations.IS_SHARED);
+
+    /** @param letter the properties of the event's dead letter, if it is discarded */
+    private record Found(Standing standing, @Nullable BasicProperties letter) {}
 
     private record Released(String id, Instant at, Message message) {}
 
     private enum Standing {
         DONE,
+        DISCARDED,
         STUCK,
         UNSEEN
     }
@@ -156,55 +166,87 @@ public record Turns(Participant participant, @Nullable String handler) {
      */
     public boolean hold(Connection transaction, UUID id, Delivery delivery, Instant now) throws SQLException {
         Map<String, Instant> since = orderedTypes(types(transaction));
-        var before = predecessor(delivery.properties(), since).orElse(null);
-        if (before == null) {
-            return false;
-        }
-        boolean mayArrive = mayStillArrive(before, delivery.properties(), since, now);
         // The first check takes no lock: the transaction would keep it for as long as the handler runs.
-        if (!isToCome(standing(transaction, before), mayArrive)) {
-            return false;
-        }
-        UUID awaited = recipient().inboxId(before.id());
-        var unlocked = transaction.setSavepoint();
-        lock(transaction, List.of(awaited));
-        if (!isToCome(standing(transaction, before), mayArrive)) {
+        Predecessor before = awaited(transaction, delivery.properties(), since, it -> false, now);
+        while (before != null) {
+            var unlocked = transaction.setSavepoint();
+            lock(transaction, List.of(recipient().inboxId(before.id())));
+            Predecessor locked = before;
+            before = awaited(transaction, delivery.properties(), since, it -> false, now);
+            if (locked.equals(before)) {
+                store(transaction, id, locked, delivery, now);
+                return true;
+            }
             transaction.rollback(unlocked);
-            return false;
         }
-        store(transaction, id, awaited, delivery, now);
-        return true;
+        return false;
+    }
+
+    /** Returns the event to wait for, or null. One that was discarded before its turn passes its own wait on. */
+    private @Nullable Predecessor awaited(
+            Connection transaction,
+            BasicProperties event,
+            Map<String, Instant> since,
+            Predicate<UUID> isPending,
+            Instant now)
+            throws SQLException {
+        // An edit of a dead letter can create a cycle.
+        var passed = new HashSet<Predecessor>();
+        for (BasicProperties next = event; next != null; ) {
+            Predecessor before = predecessor(next, since).filter(passed::add).orElse(null);
+            if (before == null) {
+                break;
+            }
+            Found found = find(transaction, before);
+            if (found.standing() == Standing.STUCK
+                    || isPending.test(recipient().inboxId(before.id()))
+                    || (found.standing() == Standing.UNSEEN && mayStillArrive(before, next, since, now))) {
+                return before;
+            }
+            next = found.letter();
+        }
+        return null;
     }
 
     /**
      * Like {@link #hold}, for a caller that has {@linkplain #lock locked} the event's predecessors.
      *
      * @param types from {@link #types}
+     * @param isPending whether an id is in the inbox only as an undecided part of the caller's batch
      */
     @ApiStatus.Internal
     public boolean holdLocked(
-            Connection transaction, UUID id, Delivery delivery, Map<String, Instant> types, Instant now)
+            Connection transaction,
+            UUID id,
+            Delivery delivery,
+            Map<String, Instant> types,
+            Predicate<UUID> isPending,
+            Instant now)
             throws SQLException {
-        Map<String, Instant> since = orderedTypes(types);
-        var before = predecessor(delivery.properties(), since).orElse(null);
-        if (before == null
-                || !isToCome(
-                        standing(transaction, before), mayStillArrive(before, delivery.properties(), since, now))) {
-            return false;
+        // The event before a discarded one is not locked. If it is handled just now, the sweep releases this one.
+        Predecessor before = awaited(transaction, delivery.properties(), orderedTypes(types), isPending, now);
+        if (before != null) {
+            store(transaction, id, before, delivery, now);
         }
-        store(transaction, id, recipient().inboxId(before.id()), delivery, now);
-        return true;
+        return before != null;
     }
 
-    private void store(Connection transaction, UUID id, UUID awaited, Delivery delivery, Instant now)
+    private void store(Connection transaction, UUID id, Predecessor awaited, Delivery delivery, Instant now)
             throws SQLException {
+        // With its first route, by which an instance that lacks the type knows to leave it to another one.
+        var properties = FailedMessages.forwarded(recipient(), participant.queue(), delivery)
+                .properties();
+        if (!Predecessors.ids(properties).contains(awaited.id())) {
+            properties = Predecessors.replaceLast(properties, awaited);
+        }
+        new WaitingEvents(recipient()).add(transaction, id, properties, now);
         Sql.defer(
                 transaction,
                 HOLD,
                 recipient().inboxId(id).toString(),
-                awaited.toString(),
+                recipient().inboxId(awaited.id()).toString(),
                 now,
-                WireProperties.write(recipient().address(delivery.properties())),
+                WireProperties.write(properties),
                 delivery.body());
     }
 
@@ -245,14 +287,21 @@ public record Turns(Participant participant, @Nullable String handler) {
     }
 
     boolean isStuck(Connection transaction, Predecessor event) throws SQLException {
-        return standing(transaction, event) == Standing.STUCK;
+        return find(transaction, event).standing() == Standing.STUCK;
     }
 
-    private Standing standing(Connection transaction, Predecessor event) throws SQLException {
+    private Found find(Connection transaction, Predecessor event) throws SQLException {
         return Sql.select(
                         transaction,
                         STANDING,
-                        row -> row.constant(Standing.class, "standing"),
+                        row -> {
+                            var standing = row.constant(Standing.class, "standing");
+                            return new Found(
+                                    standing,
+                                    standing == Standing.DISCARDED
+                                            ? WireProperties.read(row.bytes("properties"))
+                                            : null);
+                        },
                         event.id().toString(),
                         Recipient.labelPrefix(participant),
                         recipient().label(),
@@ -288,14 +337,6 @@ public record Turns(Participant participant, @Nullable String handler) {
             }
         });
         return own;
-    }
-
-    private static boolean isToCome(Standing standing, boolean mayArrive) {
-        return switch (standing) {
-            case DONE -> false;
-            case STUCK -> true;
-            case UNSEEN -> mayArrive;
-        };
     }
 
     /** False if the queue was not there for the event, or the inbox may have forgotten it. */
@@ -357,7 +398,9 @@ public record Turns(Participant participant, @Nullable String handler) {
                             new Message(UUID.randomUUID(), participant.ownExchange(), queue, sent, row.bytes("body"));
                     return new Released(row.text("message_id"), now, message);
                 },
-                Sql.array("text", inboxIds, Object::toString));
+                Sql.array("text", inboxIds, Object::toString),
+                participant.name(),
+                Objects.requireNonNullElse(handler, ""));
         if (!released.isEmpty()) {
             restartWaitsBehind(transaction, released);
         }
@@ -381,7 +424,7 @@ public record Turns(Participant participant, @Nullable String handler) {
         }
     }
 
-    private static BasicProperties withPredecessorSeen(BasicProperties properties, Instant now) {
+    static BasicProperties withPredecessorSeen(BasicProperties properties, Instant now) {
         return Headers.with(properties, PREDECESSOR_SEEN, now.toEpochMilli());
     }
 

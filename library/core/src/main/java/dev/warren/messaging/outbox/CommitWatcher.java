@@ -4,6 +4,7 @@ import dev.warren.ReportedTransaction;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.database.TransactionLease;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.log.ProblemLog;
 import java.sql.SQLException;
@@ -11,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +42,18 @@ public final class CommitWatcher implements AutoCloseable {
 
     /** Less than the age at which a sweep claims it. */
     private static final Duration FOLLOWED = Duration.ofSeconds(4);
+
+    /** A claim counts from the insert, so after a longer transaction a sweep may take the row at any moment. */
+    static final Duration FRESH = Duration.ofSeconds(1);
+
+    private static final String STORED =
+            "select id, said_at > now() - interval '%s ms' as is_fresh from /*warren.*/outbox where id = any(?)"
+                    .formatted(FRESH.toMillis());
+
+    private static final String CLAIM = """
+            update /*warren.*/outbox set claimed_at = now() where id = any(array(
+                select id from /*warren.*/outbox where id = any(?) and claimed_at = said_at for update skip locked))
+            returning id""";
 
     private static final int MOST_FOLLOWED = 10_000;
 
@@ -127,8 +142,20 @@ public final class CommitWatcher implements AutoCloseable {
         }
         try {
             var ids = open.stream().map(it -> it.message().id()).toList();
-            var there = new HashSet<>(Sql.select(
-                    database, "select id from /*warren.*/outbox where id = any(?)", row -> row.id("id"), Sql.ids(ids)));
+            var there = new HashSet<UUID>();
+            var own = new HashSet<UUID>();
+            var old = new ArrayList<UUID>();
+            for (var found :
+                    Sql.select(database, STORED, row -> Map.entry(row.id("id"), row.flag("is_fresh")), Sql.ids(ids))) {
+                there.add(found.getKey());
+                (found.getValue() ? own : old).add(found.getKey());
+            }
+            if (!old.isEmpty()) {
+                own.addAll(Sql.transact(
+                        database,
+                        it -> Sql.select(
+                                it, CLAIM + TransactionLease.of(it).column(), row -> row.id("id"), Sql.ids(old))));
+            }
             if (open.stream()
                     .anyMatch(
                             it -> it.mayBeOpen() && there.contains(it.message().id()))) {
@@ -136,7 +163,7 @@ public final class CommitWatcher implements AutoCloseable {
             }
             relay.accept(open.stream()
                     .map(Followed::message)
-                    .filter(it -> there.contains(it.id()))
+                    .filter(it -> own.contains(it.id()))
                     .toList());
             long now = System.nanoTime();
             open.removeIf(it ->

@@ -270,6 +270,9 @@ public class Outbox {
     /** Makes the unsent messages due that were stored or claimed before the clock was set back. */
     protected void correctFutureClaims(Connection transaction, Instant now) throws SQLException {}
 
+    /** Keeps other instances from claiming messages that this one is still publishing. */
+    protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {}
+
     /** Rows with an earlier claim are neither counted nor claimed. */
     protected Instant lowestClaim() {
         return BEGINNING;

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -66,6 +67,7 @@ public final class OutboxSweep {
     private final Map<UUID, String> unpublishable = new HashMap<>();
     private final CompletableFuture<Instant> stopBy = new CompletableFuture<>();
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private Set<UUID> heldAtLastPoll = Set.of();
     private int busyRounds;
     private Instant lastRound = Instant.MIN;
 
@@ -296,6 +298,7 @@ public final class OutboxSweep {
                 outbox.correctFutureClaims(transaction, now);
             }
             if (measures) {
+                renewClaims(transaction, now);
                 boolean wasQuiet = polls.begin();
                 backlog = outbox.backlog(transaction, settings.capacity());
                 if (wasQuiet && publishing && backlog.messages() == 0) {
@@ -313,6 +316,16 @@ public final class OutboxSweep {
         moreWaits = room > 0
                 && (claimed.size() == room || claimed.stream().anyMatch(it -> it.body().length > MessageSize.SMALL));
         outgoing.offer(claimed);
+    }
+
+    /** An instance that cannot publish lets its claims expire, so that another one takes over. */
+    private void renewClaims(Connection transaction, Instant now) throws SQLException {
+        Set<UUID> held = publishing ? outgoing.heldIds() : Set.of();
+        List<UUID> slow = heldAtLastPoll.stream().filter(held::contains).toList();
+        heldAtLastPoll = held;
+        if (!slow.isEmpty()) {
+            outbox.renewClaims(transaction, slow, now);
+        }
     }
 
     /** Each transaction first deletes the confirmed rows. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -58,6 +59,11 @@ public abstract class Outgoing {
     /** Messages that wait in memory to be published, while messages go out at all. */
     public int unpublished() {
         return isPublishing() ? waiting.size() : 0;
+    }
+
+    /** Returns the ids of the messages that this instance has taken over. */
+    Set<UUID> heldIds() {
+        return new HashSet<>(held.keySet());
     }
 
     public int room() {

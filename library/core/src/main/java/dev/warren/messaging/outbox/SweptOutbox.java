@@ -7,8 +7,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,10 @@ public final class SweptOutbox extends Outbox {
                 where claimed_at > ?::timestamptz + interval '70 seconds' and claimed_at >= said_at
                 for update skip locked))""";
 
+    private static final String RENEW = """
+            update /*warren.*/outbox set claimed_at = ? where id = any (array(
+                select id from /*warren.*/outbox where id = any(?) and claimed_at < ? for update skip locked))""";
+
     private final InstantSource clock;
     private final Duration claimAge;
     private volatile Instant nextFullScan = Instant.MIN;
@@ -70,6 +76,12 @@ public final class SweptOutbox extends Outbox {
     protected void correctFutureClaims(Connection transaction, Instant now) throws SQLException {
         TransactionLease.begin(transaction);
         Sql.defer(transaction, CORRECT, now, now, now);
+    }
+
+    @Override
+    protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant now) throws SQLException {
+        TransactionLease.begin(transaction);
+        Sql.defer(transaction, RENEW, now, Sql.ids(ids), now.minus(claimAge.dividedBy(3)));
     }
 
     @Override

@@ -50,6 +50,7 @@ public final class TransactionEvents implements AutoCloseable {
     private final Consumer<TransactionEvents> unregister;
     private final List<Message> messages = new ArrayList<>();
     private long bytes;
+    private long firstAt;
     private boolean intact = true;
     private boolean checked;
 
@@ -66,6 +67,7 @@ public final class TransactionEvents implements AutoCloseable {
 
     /** Stores a message in the outbox, and keeps it until the commit. */
     void insert(CallersTransaction checks, Message message, Instant now) throws SQLException {
+        firstAt = messages.isEmpty() ? System.nanoTime() : firstAt;
         intact &= hasMarker(messages.isEmpty() ? "off" : "on");
         intact &= checks.insert(connection, message, now, RETURNING);
         bytes += message.body().length;
@@ -94,7 +96,8 @@ public final class TransactionEvents implements AutoCloseable {
     void relay() {
         if (!messages.isEmpty()) {
             FailPoint.AFTER_CALLERS_COMMIT.reached();
-            (intact && checked ? relay : relayIfStored).accept(messages);
+            boolean isFresh = System.nanoTime() - firstAt < CommitWatcher.FRESH.toNanos();
+            (intact && checked && isFresh ? relay : relayIfStored).accept(messages);
         }
     }
 

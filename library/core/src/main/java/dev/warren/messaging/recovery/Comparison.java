@@ -5,6 +5,8 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.journal.JournalScan;
 import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.messaging.topology.Definitions;
@@ -15,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -54,6 +57,7 @@ final class Comparison {
     private final RecoveryContext context;
     private final MarkerRow row;
     private final OpenGap gap;
+    private final Peers peers;
     private final JournalPart part;
     private final @Nullable Marker marker;
     private final Set<String> unseenTypes;
@@ -81,19 +85,27 @@ final class Comparison {
                 context.database(),
                 it -> Subscriptions.read(it, context.service().name()));
         known = new KnownEvents(context.service(), context.database());
-        byType = context.subscribers().stream().filter(gap::includes).collect(Collectors.groupingBy(Subscriber::type));
+        peers = Sql.transact(context.database(), context.instances()::read);
+        List<Subscriber> subscribers = context.running(peers);
+        byType = subscribers.stream().filter(gap::includes).collect(Collectors.groupingBy(Subscriber::type));
         unseenTypes = new TreeSet<>(byType.keySet());
         unseenTypes.removeAll(context.unjournalled());
-        boolean consumesOwnEvents =
-                !Collections.disjoint(byType.keySet(), context.contract().types());
+        boolean consumesOwnEvents = !peers.lacking().isEmpty()
+                || !Collections.disjoint(byType.keySet(), context.contract().types());
         undone = consumesOwnEvents && gap.isUndone() ? new UndoneWork(context, stored, gap.noticedAt()) : null;
         Instant now = context.clock().instant();
-        context.subscribers().forEach(it -> since.put(it, stored.since(it).orElse(now)));
+        subscribers.forEach(it -> since.put(it, stored.since(it).orElse(now)));
     }
 
-    /** Returns whether the gap must be left to the instances that have other handlers, or wait until they stop. */
+    /** Returns whether the gap must be left to other instances. Only those with the erasure rules may deliver. */
     boolean isPartial() {
-        return stored.hasOtherHandlers(context);
+        return stored.isLeftToOthers(context)
+                || peers.lacking(Declared.Kind.ERASURE).findAny().isPresent();
+    }
+
+    /** Returns whether the comparison has left out a handler that may return. */
+    boolean awaitsHandler() {
+        return context.hasStopped(peers);
     }
 
     Tally count() throws IOException, SQLException, InterruptedException {
@@ -107,7 +119,7 @@ final class Comparison {
 
     /** Returns false if the sink has ended it. */
     boolean run(long afterOffset, Sink sink) throws IOException, SQLException, InterruptedException {
-        Limitations.describe(context, row, stored, tally);
+        Limitations.describe(context, row, stored, peers, tally);
         if (!known.hasAllRetries()) {
             tally.unknown(
                     "More than %s retries are waiting, so some count as missing".formatted(KnownEvents.MOST_RETRIES));
@@ -121,7 +133,7 @@ final class Comparison {
         } else if (!scan(afterOffset, sink)) {
             return false;
         }
-        if (!unseenTypes.isEmpty()) {
+        if (!unseenTypes.isEmpty() && gap.broker() == null) {
             tally.unknown(
                     "The journal has no event of %s in this period. Either none was published, or it did not keep them"
                             .formatted(String.join(", ", unseenTypes)));
@@ -160,7 +172,11 @@ final class Comparison {
                 if (offset == oldest) {
                     checkBeginning(oldest);
                 }
-                unseenTypes.remove(entry.envelope().getRoutingKey());
+                // A later entry may follow the repair of a binding.
+                Date published = entry.properties().getTimestamp();
+                if (published == null || !published.toInstant().isAfter(gap.noticedAt())) {
+                    unseenTypes.remove(entry.envelope().getRoutingKey());
+                }
                 // Entries that are already delivered can be the causes of later ones.
                 if ((offset > afterOffset || undone != null) && addCandidates(entry, batch)) {
                     bytes += entry.body().length;

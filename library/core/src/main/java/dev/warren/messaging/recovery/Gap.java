@@ -66,14 +66,15 @@ public record Gap(
 
         /** Returns whether a loss is only suspected. Warren then delivers nothing without an operator's approval. */
         public boolean isSuspicion() {
-            return weight() <= REQUESTED.weight();
+            return weight() <= 0;
         }
 
         int weight() {
             return switch (this) {
                 case DATABASE_RESTARTED -> -2;
-                case MARKER_LOST -> -1;
-                case REQUESTED, QUEUE_REPLACED, NEW_BROKER, RESTORED, SHARED_QUEUE -> ordinal();
+                case REQUESTED -> -1;
+                case MARKER_LOST -> 0;
+                case QUEUE_REPLACED, NEW_BROKER, RESTORED, SHARED_QUEUE -> ordinal();
             };
         }
 

@@ -120,7 +120,10 @@ final class GapResolver {
                 : interval.multipliedBy(3).dividedBy(2);
         boolean isLacking = !samples.isEmpty();
         // An empty journal is recognized only by its silence, so one look is not enough.
-        if (comparison.isPartial() || (isLacking ? absent.compareTo(enough) < 0 : comparisons == 0)) {
+        if (comparison.isPartial()
+                || (isLacking
+                        ? absent.compareTo(enough) < 0
+                        : comparisons == 0 || (!gap.isReported() && comparison.awaitsHandler()))) {
             return;
         }
         if (!isLacking && !found.undoneQueues().isEmpty()) {

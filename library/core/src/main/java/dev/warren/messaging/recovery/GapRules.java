@@ -52,10 +52,13 @@ final class GapRules {
             case Delivered it -> gap.with(null, Math.max(0, gap.offset()));
             case Compared it when isDelivering -> gap;
             case Compared it when !it.isLacking() && isDisproved(gap, it.coverage()) -> null;
-            case Compared it
-            when isAutomatic(gap, it.settings()) ->
-                it.isLacking() ? gap.with(AUTOMATIC, NOT_STARTED) : gap.with(null, 0);
-            case Compared it -> gap.isReported() ? gap : gap.with(null, NEEDS_APPROVAL);
+            case Compared it when !it.isLacking() && isOfBroker(gap) -> gap.with(null, 0);
+            case Compared it when it.isLacking() && isAutomatic(gap, it.settings()) -> gap.with(AUTOMATIC, NOT_STARTED);
+            // Events that look missing later are not part of what was proven.
+            case Compared it ->
+                gap.state() != State.NOTICED || (it.isLacking() && gap.isReported())
+                        ? gap
+                        : gap.with(null, NEEDS_APPROVAL);
         };
     }
 
@@ -66,6 +69,10 @@ final class GapRules {
             case LACKS_EVENTS -> gap.cause() == Cause.DATABASE_RESTARTED && gap.state() != State.DELIVERED;
             case LACKS_PERIOD -> !gap.isReported();
         };
+    }
+
+    private static boolean isOfBroker(OpenGap gap) {
+        return gap.cause() == Cause.NEW_BROKER || gap.cause() == Cause.QUEUE_REPLACED;
     }
 
     private static boolean isAutomatic(OpenGap gap, RecoverySettings settings) {

@@ -1,5 +1,6 @@
 package dev.warren.messaging.recovery;
 
+import dev.warren.messaging.batch.RestoreStatus;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.broker.BrokerTrouble;
 import dev.warren.messaging.broker.Waits;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** The background job that exchanges the markers, resolves a gap and reports it. Thread-safe. */
 @ApiStatus.Internal
-public final class GapWatch {
+public final class GapWatch implements RestoreStatus {
 
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
     private static final int QUICK_ATTEMPTS = 10;
@@ -207,11 +208,13 @@ public final class GapWatch {
         return open.broker() == null || (marker != null && open.broker().equals(marker.broker()));
     }
 
-    /** Returns whether the deadlines of a queue's saga must wait, because a restore may have undone its replies. */
-    public boolean holdsDeadlines(String queue) {
-        if (problem == null && System.nanoTime() - firstCheckUntil < 0) {
-            return true;
-        }
+    @Override
+    public boolean isChecked() {
+        return problem != null || System.nanoTime() - firstCheckUntil >= 0;
+    }
+
+    @Override
+    public boolean lacksEvents(String queue) {
         OpenGap open = gap;
         GapResolver current = resolver;
         return open != null

@@ -1,8 +1,10 @@
 package dev.warren.messaging.recovery;
 
 import dev.warren.messaging.broker.BrokerTrouble;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.journal.JournalScan;
 import java.io.IOException;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 record JournalPart(long end, @Nullable String problem) {
 
     /** Call it while the service's queues are bound. */
-    static JournalPart untilNow(RecoveryContext context) throws IOException, InterruptedException {
-        if (context.subscribers().isEmpty()) {
+    static JournalPart untilNow(RecoveryContext context) throws IOException, SQLException, InterruptedException {
+        if (context.running(Sql.transact(context.database(), context.instances()::read))
+                .isEmpty()) {
             return new JournalPart(-1, null);
         }
         try {

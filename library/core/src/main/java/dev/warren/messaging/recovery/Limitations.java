@@ -3,6 +3,8 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Peers;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,18 +15,19 @@ final class Limitations {
 
     private Limitations() {}
 
-    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Tally tally)
+    static void describe(RecoveryContext context, MarkerRow row, Subscriptions stored, Peers peers, Tally tally)
             throws SQLException {
         Participant service = context.service();
         if (row.gap() != null
                 && row.gap().broker() != null
-                && !service.consumes().isEmpty()) {
+                && !(service.consumes().isEmpty() && context.running(peers).isEmpty())) {
             tally.lacksPeriod(
                     "If the broker was replaced or has lost its data, the events that were still waiting there are unknown");
         }
         var unjournalled = new TreeSet<>(service.consumes());
         unjournalled.removeIf(
                 it -> !context.unjournalled().contains(it) && !service.routes().hasSource(it));
+        peers.lacking(Declared.Kind.UNJOURNALLED).forEach(it -> unjournalled.add(it.name()));
         if (!unjournalled.isEmpty()) {
             tally.unknown("The journal does not keep %s, so missing events of these types are unknown"
                     .formatted(String.join(", ", unjournalled)));
@@ -44,15 +47,15 @@ final class Limitations {
                     "Past events of the catch-up may have been in the queues, and are not compared. To repeat the catch-up, delete the row in caught_up and restart the service");
         }
         Instant drained = row.completeUntil().plus(MarkerTable.MARGIN);
-        for (var other : stored.otherThan(context.subscribers(), drained)) {
-            tally.unknown("This release lacks the handler %s of %s, so its events are not compared"
+        for (var other : stored.otherThan(context.running(peers), drained)) {
+            tally.unknown("Every running instance lacks the handler %s of %s, so its events are not compared"
                     .formatted(
                             new Recipient(service, other.handler().isEmpty() ? null : other.handler()).label(),
                             other.type()));
         }
         // A restore can remove the record that a handler was added.
         if (row.gap() != null && row.gap().isUndone()) {
-            for (Subscriber it : context.subscribers()) {
+            for (Subscriber it : context.running(peers)) {
                 stored.since(it)
                         .filter(since -> since.isAfter(drained.plusSeconds(1)))
                         .ifPresent(since -> tally.unknown(

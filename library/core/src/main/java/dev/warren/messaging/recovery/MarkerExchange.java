@@ -128,6 +128,11 @@ final class MarkerExchange {
             MarkerRow row = table.lock(transaction);
             var stored = Subscriptions.read(transaction, service);
             Set<String> lost = stored.lost(context.subscribers(), queuesToCheck(), watched);
+            if (ownMarker == null) {
+                Subscriptions.noteReturns(transaction, service, context.subscribers());
+            }
+            // Only an operator knows whether such a handler was removed, or whether its instances were stopped.
+            boolean isReturning = Subscriptions.hasReturned(transaction, service, lost, row.completeUntil());
             var seen = new MarkerRow.Observation(onBroker, ownMarker, isNewBroker, !lost.isEmpty(), !watched.isEmpty());
             var finding = row.diagnose(seen, context.service()).orElse(null);
             Instant now = context.now(transaction);
@@ -141,7 +146,11 @@ final class MarkerExchange {
             if (finding != null && row.written().isEmpty()) {
                 // New tables do not know how far the service had come.
                 completeUntil = Instant.EPOCH;
-            } else if (finding == null && row.gap() == null && isDrained && !stored.hasOtherHandlers(context)) {
+            } else if (finding == null
+                    && row.gap() == null
+                    && isDrained
+                    && !stored.isLeftToOthers(context)
+                    && !context.hasStopped(context.instances().peers())) {
                 completeUntil = now.minus(MarkerTable.MARGIN);
             }
             table.advance(transaction, row, next, onBroker, completeUntil);
@@ -150,8 +159,7 @@ final class MarkerExchange {
                         || (finding.cause() == Gap.Cause.RESTORED
                                 && row.gap() != null
                                 && row.gap().broker() != null);
-                // Only an operator knows whether such a handler was removed, or whether its instances were stopped.
-                boolean isReturning = ownMarker == null && stored.hasRunWithout(context.subscribers(), lost);
+
                 var gap = new OpenGap(
                         UUID.randomUUID(),
                         finding.cause(),
@@ -187,7 +195,7 @@ final class MarkerExchange {
         if (found != null && context.subscribers().isEmpty()) {
             return found.consumed();
         }
-        return context.subscribers().stream()
+        return context.running(context.instances().peers()).stream()
                 .map(it -> new Marker.Consumed(
                         it.queue(), it.type(), stored.since(it).orElse(startedAt)))
                 .toList();

@@ -47,9 +47,8 @@ record MarkerRow(
             boolean hasKeptQueue) {}
 
     static MarkerRow of(Row row) throws SQLException {
-        String cause = row.text("gap_cause");
-        // Earlier releases cannot read the names of these two, so they are stored as null.
-        Cause suspicion = row.id("gap_broker") == null ? Cause.DATABASE_RESTARTED : Cause.MARKER_LOST;
+        Cause cause =
+                Optional.ofNullable(row.text("gap_cause")).map(Cause::valueOf).orElse(Cause.DATABASE_RESTARTED);
         return new MarkerRow(
                 List.of((UUID[]) row.columns().getArray("written").getArray()),
                 row.id("confirmed"),
@@ -62,7 +61,7 @@ record MarkerRow(
                         ? null
                         : new OpenGap(
                                 row.id("gap_id"),
-                                cause == null ? suspicion : Cause.valueOf(cause),
+                                cause == Cause.REQUESTED && row.id("gap_broker") != null ? Cause.MARKER_LOST : cause,
                                 row.time("gap_noticed_at"),
                                 row.flag("gap_undone"),
                                 row.id("gap_broker"),

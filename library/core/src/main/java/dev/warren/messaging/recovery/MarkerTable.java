@@ -98,7 +98,10 @@ record MarkerTable(String service) {
         if (gap == null) {
             set(transaction, "gap_id = ?::uuid", null);
         } else if (!gap.equals(before)) {
-            Cause cause = gap.cause().weight() < 0 ? null : gap.cause();
+            // Earlier releases cannot read the names of these two causes.
+            Cause cause = gap.cause() == Cause.DATABASE_RESTARTED
+                    ? null
+                    : gap.cause() == Cause.MARKER_LOST ? Cause.REQUESTED : gap.cause();
             var queues = Sql.array("text", gap.queues(), it -> it);
             Sql.update(
                     transaction,

@@ -10,6 +10,10 @@ import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.Message;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.topology.Definitions;
 import dev.warren.messaging.topology.TopologySettings;
 import java.io.IOException;
@@ -26,6 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -51,11 +56,26 @@ public record RecoveryContext(
         DataSource database,
         Clock clock,
         Links links,
+        InstanceDeclarations instances,
         OpenDeliveries deliveries,
         Consumer<List<Message>> relay) {
 
     MarkerTable table() {
         return new MarkerTable(service.name());
+    }
+
+    /** Returns the subscribers of this instance and of the other running ones. */
+    List<Subscriber> running(Peers peers) {
+        var others = peers.otherHandlers(Declared.Kind.SUBSCRIBER)
+                .filter(peers::isRunning)
+                .map(it -> new Subscriber(
+                        new Recipient(service, it.name().isEmpty() ? null : it.name()), it.type(), it.queue()));
+        return Stream.concat(subscribers.stream(), others).toList();
+    }
+
+    /** Returns whether the service has a handler that is neither running nor removed. */
+    boolean hasStopped(Peers peers) {
+        return !peers.otherHandlers(Declared.Kind.SUBSCRIBER).allMatch(peers::isRunning);
     }
 
     Set<String> queues() {
@@ -87,16 +107,20 @@ public record RecoveryContext(
         return links.consuming().current().orElseThrow(() -> new IOException("there is no connection to the broker"));
     }
 
-    /** Returns the most messages that can be ready for each of the {@link #queues}, including retries and dead letters. */
+    /** Returns the most messages that can be ready for each running subscriber, including retries and dead letters. */
     Map<String, Long> depths() throws IOException {
-        if (subscribers.isEmpty()) {
+        List<String> queues = running(instances.peers()).stream()
+                .map(Subscriber::queue)
+                .distinct()
+                .toList();
+        if (queues.isEmpty()) {
             return Map.of();
         }
         Channel channel = Link.channel(broker());
         try {
             // In the order in which a failed message travels.
             var depths = new HashMap<String, Long>();
-            for (String queue : queues()) {
+            for (String queue : queues) {
                 depths.put(queue, channel.messageCount(queue));
             }
             for (Duration delay : Participant.RETRY_QUEUE_DELAYS) {

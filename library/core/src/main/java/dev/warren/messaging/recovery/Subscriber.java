@@ -8,7 +8,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record Subscriber(Recipient recipient, String type, String queue) {
 
-    String handler() {
+    public String handler() {
         return Objects.requireNonNullElse(recipient.name(), "");
     }
 }

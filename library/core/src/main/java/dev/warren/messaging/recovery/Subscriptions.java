@@ -3,7 +3,6 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -16,13 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** The rows of one service in {@code warren_subscriptions}, as they were read. */
 record Subscriptions(List<Stored> rows) {
 
-    /** @param wasAbsent whether the last instance that has exchanged the markers lacked the handler */
     record Stored(
             String handler,
             String type,
             Instant since,
             Instant seenAt,
-            boolean wasAbsent,
+
             @Nullable String watchedQueue) {
 
         boolean isOf(Subscriber subscriber) {
@@ -45,15 +43,12 @@ record Subscriptions(List<Stored> rows) {
     static Subscriptions read(Connection connection, String service) throws SQLException {
         return new Subscriptions(Sql.select(
                 connection,
-                """
-                select handler, type, since, seen_at, seen_at < checked_at as was_absent, watched_queue
-                from /*warren.*/warren_subscriptions left join /*warren.*/warren_markers using (service) where service = ?""",
+                "select * from /*warren.*/warren_subscriptions where service = ?",
                 row -> new Stored(
                         row.text("handler"),
                         row.text("type"),
                         row.time("since"),
                         row.time("seen_at"),
-                        row.flag("was_absent"),
                         row.text("watched_queue")),
                 service));
     }
@@ -83,10 +78,22 @@ record Subscriptions(List<Stored> rows) {
         return rows.stream().filter(it -> it.isOf(subscriber)).findAny().map(Stored::since);
     }
 
-    boolean hasRunWithout(List<Subscriber> subscribers, Set<String> queues) {
-        return subscribers.stream()
-                .filter(it -> queues.contains(it.queue()))
-                .anyMatch(it -> rows.stream().anyMatch(row -> row.isOf(it) && row.wasAbsent()));
+    /** At the start of an instance, notes those of its handlers that the last exchange of the markers has lacked. */
+    static void noteReturns(Connection transaction, String service, List<Subscriber> subscribers) throws SQLException {
+        String update = """
+                update /*warren.*/warren_subscriptions as it set returned_at = now() from /*warren.*/warren_markers as marker
+                where it.service = ? and marker.service = it.service and seen_at < checked_at
+                  and handler || ' ' || type = any(?)""";
+        Sql.update(transaction, update, service, Sql.array("text", subscribers, it -> it.handler() + " " + it.type()));
+    }
+
+    static boolean hasReturned(Connection transaction, String service, Set<String> queues, Instant since)
+            throws SQLException {
+        String select =
+                "select from /*warren.*/warren_subscriptions where service = ? and watched_queue = any(?) and returned_at > ?";
+        return !queues.isEmpty()
+                && !Sql.select(transaction, select, row -> true, service, Sql.array("text", queues, it -> it), since)
+                        .isEmpty();
     }
 
     Set<String> watchedQueues(List<Subscriber> subscribers) {
@@ -109,16 +116,11 @@ record Subscriptions(List<Stored> rows) {
         return lost;
     }
 
-    /**
-     * Returns whether other instances have handlers that this one lacks, and whose events it would overlook. An
-     * instance without any handlers also waits for those that are scaled to zero.
-     */
-    boolean hasOtherHandlers(RecoveryContext context) {
-        Duration recently = context.subscribers().isEmpty()
-                ? context.memory()
-                : context.settings().interval().multipliedBy(3);
-        return !otherThan(context.subscribers(), context.clock().instant().minus(recently))
-                .isEmpty();
+    /** Returns whether an instance without handlers must wait for those that have some, even if none is running. */
+    boolean isLeftToOthers(RecoveryContext context) {
+        return context.subscribers().isEmpty()
+                && !otherThan(List.of(), context.clock().instant().minus(context.memory()))
+                        .isEmpty();
     }
 
     /** Returns the rows of other releases that have run since a time. */

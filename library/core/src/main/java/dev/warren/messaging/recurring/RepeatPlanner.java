@@ -4,6 +4,8 @@ import static dev.warren.messaging.recurring.Repeat.GENERATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.recurring.RepeatRows.Pending;
 import dev.warren.messaging.time.DatabaseClock;
 import java.time.Duration;
@@ -35,13 +37,17 @@ final class RepeatPlanner {
 
     record Insert(UUID id, Next occurrence) {}
 
-    /** The changes for one transaction. Rows are deleted first, because an insert may reuse an id. */
-    record Plan(List<Pending> deletes, List<Insert> inserts, List<Next> upcoming) {
+    /**
+     * The changes for one transaction. Rows are deleted first, because an insert may reuse an id.
+     *
+     * @param kept the rows that are left for now, because another instance declares them
+     */
+    record Plan(List<Pending> deletes, List<Insert> inserts, List<Next> upcoming, List<Pending> kept) {
 
         /** Returns when the outbox must be checked again, or {@link Instant#MAX} if nothing recurs. */
         Instant nextCheck(Instant now) {
-            return upcoming.stream()
-                    .flatMap(it -> Stream.of(it.due().minus(LAST_CHECK), it.due()))
+            return Stream.concat(upcoming.stream().map(Next::due), kept.stream().map(Pending::due))
+                    .flatMap(due -> Stream.of(due.minus(LAST_CHECK), due))
                     .filter(now::isBefore)
                     .min(Instant::compareTo)
                     .orElse(Instant.MAX);
@@ -68,14 +74,24 @@ final class RepeatPlanner {
     }
 
     /** Plans the changes. Rows that are due are never changed, because the sweep may have claimed them. */
-    Plan plan(List<Pending> rows, Instant now) {
+    Plan plan(List<Pending> rows, Peers peers, Instant now) {
         var unmatched = new ArrayList<>(rows);
         unmatched.removeIf(row -> !row.due().isAfter(now));
         List<Next> expected = expected(now);
         Map<Integer, Pending> matches = match(expected, unmatched, now);
 
-        var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        unmatched.stream().filter(row -> isObsolete(row, now)).forEach(plan.deletes()::add);
+        var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (Pending row : unmatched) {
+            var declared = new Declared(Declared.Kind.RECURRING, String.valueOf(row.name()));
+            boolean isOfPeer = peers.lacking().contains(declared)
+                    && expected.stream().noneMatch(it -> it.name().equals(row.name()));
+            if (isOfPeer && isFromOlderInstance(row, now)) {
+                // A removed event must not occur once more, so its instance has to be back in time.
+                (peers.isRunning(declared) || !isImminent(row.due(), now) ? plan.kept() : plan.deletes()).add(row);
+            } else if (isObsolete(row, now)) {
+                plan.deletes().add(row);
+            }
+        }
         var taken = new HashSet<UUID>();
         rows.stream()
                 .filter(row -> row.due().isAfter(now) && !plan.deletes().contains(row))

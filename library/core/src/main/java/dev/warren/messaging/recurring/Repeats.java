@@ -3,6 +3,9 @@ package dev.warren.messaging.recurring;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.recurring.RepeatPlanner.Plan;
 import dev.warren.messaging.time.DatabaseClock;
@@ -54,6 +57,7 @@ public final class Repeats implements AutoCloseable {
     private final Clock clock;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private volatile @Nullable Thread thread;
+    private volatile Sql.Work<Peers> peers = transaction -> Peers.NONE;
 
     /** When the next check is due, by {@link System#nanoTime}. A failed check does not move it. */
     private volatile long checkDueAt = System.nanoTime();
@@ -74,11 +78,20 @@ public final class Repeats implements AutoCloseable {
     }
 
     /** Stores the first occurrences before it returns, so that a mistake is reported to the caller. */
-    public void start() throws SQLException {
+    public void start(InstanceDeclarations instances) throws SQLException {
+        peers = instances::read;
         try {
             Checked first = check(null);
+            if (!repeats.isEmpty()) {
+                instances.declare(first.plan().upcoming().stream()
+                        .map(it -> new Declared(Declared.Kind.RECURRING, it.name()))
+                        .toList());
+                instances.refresh();
+            }
             // If the last recurring event was removed, an instance of the previous release may store it again.
-            if (!repeats.isEmpty() || !first.plan().deletes().isEmpty()) {
+            if (!repeats.isEmpty()
+                    || !first.plan().deletes().isEmpty()
+                    || !first.plan().kept().isEmpty()) {
                 Thread checker = Waits.thread("repeats", () -> run(first));
                 thread = checker;
                 checker.start();
@@ -142,7 +155,7 @@ public final class Repeats implements AutoCloseable {
             Instant now = clock.instant();
             long nanos = System.nanoTime();
             RepeatPlanner planner = plannerAfter(last, now, nanos);
-            Plan plan = planner.plan(rows, now);
+            Plan plan = planner.plan(rows, rows.isEmpty() ? Peers.NONE : peers.in(transaction), now);
             apply(transaction, plan, planner.start());
             return new Checked(planner, plan, now, nanos);
         });

@@ -60,6 +60,11 @@ public final class CatchUp {
         /** @param acknowledged called once this delivery and all before it are handled and acknowledged */
         void skip(Delivery delivery, Runnable acknowledged);
 
+        /** Returns whether it needs the journal even if another instance has caught up. */
+        default boolean isBehind() {
+            return false;
+        }
+
         /** Called in the transaction that records the end of the catch-up. */
         default void caughtUp(java.sql.Connection transaction) throws SQLException {}
     }
@@ -101,7 +106,7 @@ public final class CatchUp {
         var backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
         while (!stopping.isDone()) {
             try {
-                if (isRecorded() || read()) {
+                if ((!handler.isBehind() && isRecorded()) || read()) {
                     trouble = null;
                     problems.ended("replay", "Replay at startup has finished");
                     return true;

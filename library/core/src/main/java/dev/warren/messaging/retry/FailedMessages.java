@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,7 +278,8 @@ public final class FailedMessages {
         return count(headers.get(ATTEMPTS));
     }
 
-    static long postponements(Map<String, Object> headers) {
+    @ApiStatus.Internal
+    public static long postponements(Map<String, Object> headers) {
         return count(headers.get(POSTPONED));
     }
 

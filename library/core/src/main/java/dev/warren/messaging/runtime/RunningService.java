@@ -24,6 +24,8 @@ import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.StoredWork;
 import dev.warren.messaging.health.UnconsumedQueues;
 import dev.warren.messaging.health.Unfinished.Kind;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
@@ -74,6 +76,7 @@ public final class RunningService {
     private final Contract<?> contract;
     private final Optional<Declaration> declaration;
     private final Bindings bindings;
+    private final InstanceDeclarations instances;
     private final JournalBindings journalBindings;
     private final BrokerConnector connector;
     private final Deliveries messagePath;
@@ -104,6 +107,7 @@ public final class RunningService {
         String name = participant.name();
         DatabaseClock clock = dependencies.clock();
         MeterRegistry meters = dependencies.meters();
+        instances = new InstanceDeclarations(participant, dependencies.database());
         boolean hasJournal = engine.topology.journal();
         declaration = engine.topology.declare()
                 ? Optional.of(new Declaration(participant, contract, hasJournal))
@@ -116,6 +120,12 @@ public final class RunningService {
                 configuration.bindingsInterval(),
                 clock,
                 declarer);
+        bindings.keepBound(type -> instances
+                .peers()
+                .otherHandlers(Declared.Kind.HANDLER)
+                .anyMatch(it -> it.name().isEmpty()
+                        && it.type().equals(type)
+                        && instances.peers().isRunning(it)));
         journalBindings = new JournalBindings(participant, contract, bindings.management());
         bindings.alsoCheck(connection -> {
             if (hasJournal && declaration.filter(Declaration::maintainsBindings).isEmpty()) {
@@ -130,7 +140,7 @@ public final class RunningService {
                 configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
         var consumers = new AtomicReference<Consumers>();
         runtime = new ServiceRuntime<>(
-                participant, contract, decider, resources, lifecycle, this::isConsumedByPeer, (deliveries, sagas) -> {
+                participant, contract, decider, resources, lifecycle, type -> false, (deliveries, sagas) -> {
                     var made = new Consumers(
                             deliveries,
                             deliveries.retryQueueWatch(links.consuming()),
@@ -152,6 +162,11 @@ public final class RunningService {
                 clock);
         registry = new Registry(name, links, configuration.registry(), meters, clock);
         var recoverable = recoveryContext(made.deliveries());
+        var own = new OwnDeclarations(participant);
+        instances.declare(own.list(messagePath, recoverable));
+        instances.observe(own);
+        messagePath.shareWith(instances);
+        handlers.ifPresent(it -> it.shareWith(instances));
         gaps = new GapWatch(
                 recoverable,
                 timeout -> runtime.awaitConsuming(timeout) == null && runtime.databaseTrouble() == null,
@@ -185,6 +200,7 @@ public final class RunningService {
                 dependencies.database(),
                 dependencies.clock(),
                 links,
+                instances,
                 connector.deliveries(),
                 runtime::relay);
     }
@@ -204,7 +220,7 @@ public final class RunningService {
                 links.consuming(),
                 bindings,
                 new EventMessages<>(participant, contract),
-                new UnknownTypes(participant, this::isConsumedByPeer));
+                new UnknownTypes(participant, type -> false));
         var created = new Handlers(
                 application,
                 environment,
@@ -220,12 +236,6 @@ public final class RunningService {
                                 .collect(Collectors.toSet())));
         lifecycle.add(Phase.HANDLERS, created::close);
         return created;
-    }
-
-    private boolean isConsumedByPeer(String type) {
-        return registry.instances().stream()
-                .anyMatch(it -> it.service().equals(participant.name())
-                        && it.profile().consumes().contains(type));
     }
 
     /** Returns at once; the parts that need the tables start in the background. */
@@ -252,6 +262,7 @@ public final class RunningService {
     private void startOnTables() throws InterruptedException {
         DatabaseClock clock = dependencies.clock();
         lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), runtime::isAtRest), clock::close);
+        lifecycle.start(Phase.MAINTENANCE, instances::start, instances::close);
         lifecycle.start(Phase.MAINTENANCE, gaps::start, gaps::close);
         lifecycle.start(Phase.MAINTENANCE, retryQueues::start, retryQueues::close);
         lifecycle.start(
@@ -279,8 +290,9 @@ public final class RunningService {
                 .register(dependencies.meters());
         ProgressMonitor progress = engine.progress();
         progress.measure(dependencies.meters());
-        runtime.reportTo(progress, connector.deliveries(), gaps::holdsDeadlines);
+        runtime.reportTo(progress, connector.deliveries(), gaps);
         handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
+        progress.add(Kind.DUE, instances::unfinished);
         progress.add(Kind.RETRIES, retryQueues::overdue);
         progress.add(
                 Kind.UNSENT,
@@ -335,6 +347,7 @@ public final class RunningService {
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
         gaps.describe(details);
         unconsumed.describe(details);
+        messagePath.waitingForInstance().ifPresent(it -> details.put("instances", it));
         Optional.of(runtime.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
         retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
         registry.problem().ifPresent(it -> details.put("registry", it));
@@ -381,6 +394,10 @@ public final class RunningService {
 
     public UnconsumedQueues unconsumedQueues() {
         return unconsumed;
+    }
+
+    public InstanceDeclarations instances() {
+        return instances;
     }
 
     public Links links() {

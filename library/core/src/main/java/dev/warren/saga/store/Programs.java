@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The sagas of a service, by name. */
@@ -28,6 +29,11 @@ public final class Programs {
 
     public static String handlerName(String saga) {
         return HANDLER_PREFIX + saga;
+    }
+
+    @ApiStatus.Internal
+    public static boolean isSaga(String handler) {
+        return handler.startsWith(HANDLER_PREFIX);
     }
 
     static String sagaOf(String handler) {

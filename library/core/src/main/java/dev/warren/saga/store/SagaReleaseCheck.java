@@ -3,13 +3,20 @@ package dev.warren.saga.store;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,10 +29,13 @@ import org.slf4j.LoggerFactory;
  * a definition, the other instances are then checked in the background. Thread-safe.
  */
 @ApiStatus.Internal
-public final class SagaReleaseCheck {
+public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
 
     private static final Logger log = LoggerFactory.getLogger(ReleaseCheck.class);
     private static final Duration RETRY = Duration.ofMinutes(1);
+
+    private static final String HAS_ACTIVE =
+            "select from /*warren.*/warren_sagas where saga = ? and step is not null limit 1";
 
     private final ReleaseCheck check;
     private final SagaEngine engine;
@@ -33,6 +43,10 @@ public final class SagaReleaseCheck {
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private final AtomicBoolean isBegun = new AtomicBoolean();
     private volatile @Nullable String problem;
+    private volatile @Nullable String unattended;
+
+    /** The sagas that this instance lacks, and has seen in other running instances. */
+    private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
 
     public SagaReleaseCheck(ReleaseCheck check, SagaEngine engine, DataSource database) {
         this.check = check;
@@ -40,8 +54,54 @@ public final class SagaReleaseCheck {
         this.database = database;
     }
 
-    public List<String> beforeStart(Connection transaction) throws SQLException {
-        ReleaseCheck.Result result = check.sample(transaction, engine.clock().instant());
+    public List<Declared> declarations() {
+        return engine.programs().names().stream()
+                .map(it -> new Declared(Declared.Kind.SAGA, Programs.handlerName(it)))
+                .toList();
+    }
+
+    /** Earlier releases record a saga only as a handler. */
+    private List<String> runningElsewhere(Peers peers) {
+        return peers.running().stream()
+                .filter(it -> (it.kind() == Declared.Kind.SAGA || it.kind() == Declared.Kind.HANDLER)
+                        && Programs.isSaga(it.name()))
+                .map(it -> Programs.sagaOf(it.name()))
+                .filter(it -> !engine.programs().names().contains(it)
+                        && !check.abandoned().contains(it))
+                .toList();
+    }
+
+    private ReleaseCheck ofOwnSagas() {
+        var others = new HashSet<>(check.abandoned());
+        others.addAll(elsewhere);
+        return new ReleaseCheck(check.programs(), others);
+    }
+
+    @Override
+    public void observe(Connection transaction, Peers peers) throws SQLException {
+        List<String> running = runningElsewhere(peers);
+        elsewhere.addAll(running);
+        var waiting = new TreeSet<String>();
+        for (String saga : elsewhere) {
+            if (!running.contains(saga)
+                    && !Sql.select(transaction, HAS_ACTIVE, row -> true, saga).isEmpty()) {
+                waiting.add(saga);
+            }
+        }
+        String found = waiting.isEmpty()
+                ? null
+                : "The sagas %s have active instances, but no running process has their definition. Start one"
+                        .formatted(waiting);
+        if (found != null && !found.equals(unattended)) {
+            log.warn("{}", found);
+        }
+        unattended = found;
+    }
+
+    public List<String> beforeStart(Connection transaction, Peers peers) throws SQLException {
+        elsewhere.addAll(runningElsewhere(peers));
+        ReleaseCheck.Result result =
+                ofOwnSagas().sample(transaction, engine.clock().instant());
         if (result.problems().isEmpty() && !engine.programs().names().isEmpty()) {
             boolean isRestart = engine.services().definitions().ranLast(transaction);
             engine.services().definitions().register(transaction);
@@ -57,7 +117,8 @@ public final class SagaReleaseCheck {
         for (Duration pause = Duration.ofSeconds(1); !Waits.happens(stopping, pause); pause = RETRY) {
             try {
                 List<String> problems = Sql.transact(
-                        database, it -> check.beforeStart(it, engine.clock().instant()));
+                        database,
+                        it -> ofOwnSagas().beforeStart(it, engine.clock().instant()));
                 problem = problems.isEmpty() ? null : String.join("; ", problems);
                 problems.forEach(
                         it -> log.error("This release cannot continue all sagas. Correct it or roll it back. {}", it));
@@ -71,7 +132,9 @@ public final class SagaReleaseCheck {
 
     /** Adds a problem that was found after the start to the service's health details. */
     public void describe(Map<String, Object> health) {
-        Optional.ofNullable(problem).ifPresent(it -> health.put("storedSagas", it));
+        Optional.ofNullable(problem)
+                .or(() -> Optional.ofNullable(unattended))
+                .ifPresent(it -> health.put("storedSagas", it));
     }
 
     public void close() {

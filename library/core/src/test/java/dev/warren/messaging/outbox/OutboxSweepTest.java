@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -32,12 +33,18 @@ class OutboxSweepTest {
     private Instant now = Instant.parse("2026-01-31T12:00:00Z");
     private int rows;
     private int polls;
+    private final List<UUID> renewed = new ArrayList<>();
 
     private final Outbox outbox = new Outbox() {
         @Override
         public Backlog backlog(Connection transaction, int limit) {
             polls++;
             return new Backlog(0, null);
+        }
+
+        @Override
+        protected void renewClaims(Connection transaction, Collection<UUID> ids, Instant time) {
+            renewed.addAll(ids);
         }
 
         @Override
@@ -109,6 +116,17 @@ class OutboxSweepTest {
         rounds(3, 500);
 
         assertThat(rounds(10, 500)).isEqualTo(50);
+    }
+
+    @Test
+    void it_renews_the_claims_of_only_those_messages_that_stay_unconfirmed() throws InterruptedException {
+        var slow = new Message(UUID.randomUUID(), "", "", new BasicProperties(), new byte[0]);
+        rounds(3, 10);
+        sweep.relay(List.of(slow));
+
+        rounds(3, 0);
+
+        assertThat(renewed).containsOnly(slow.id());
     }
 
     private int rounds(int seconds, int messagesPerSecond) throws InterruptedException {

@@ -27,8 +27,9 @@ class GapRulesTest {
             QUEUE_REPLACED NOTICED      | lacking NO_KNOWN_LIMIT, automatic NO_KNOWN_LIMIT            | DELIVERED
             QUEUE_REPLACED NOTICED      | lacking NO_KNOWN_LIMIT, approved, automatic NO_KNOWN_LIMIT  | DELIVERING
             QUEUE_REPLACED DELIVERED    | complete NO_KNOWN_LIMIT                                     | DELIVERED
+            QUEUE_REPLACED DELIVERED    | found DATABASE_RESTARTED, complete NO_KNOWN_LIMIT           | DELIVERED
             QUEUE_REPLACED WAITING      | lacking NO_KNOWN_LIMIT                                      | WAITING
-            RESTORED NOTICED            | lacking NO_KNOWN_LIMIT, complete NO_KNOWN_LIMIT             | NOTICED
+            RESTORED NOTICED            | lacking NO_KNOWN_LIMIT, complete NO_KNOWN_LIMIT             | WAITING
             RESTORED NOTICED            | repeat-undone NO_KNOWN_LIMIT                                | DELIVERING
             RESTORED NOTICED            | approved, complete NO_KNOWN_LIMIT                           | DELIVERING
             RESTORED NOTICED            | approved, delivered NO_KNOWN_LIMIT                          | closed

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Peers;
 import dev.warren.messaging.recurring.RepeatRows.Pending;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,8 @@ class RepeatPlannerTest {
         return new Repeat(name, repeat.schedule(), repeat.event());
     }
 
+    private Peers peers = Peers.NONE;
+
     private Runnable start(Repeat... repeats) {
         now = now.plusSeconds(1);
         Instant start = now;
@@ -72,7 +77,7 @@ class RepeatPlannerTest {
         return run(() -> {
             if (!now.isBefore(nextCheck[0]) || now.getEpochSecond() % 600 == 300) {
                 var plan =
-                        planner.plan(outbox.values().stream().map(Stored::row).toList(), now);
+                        planner.plan(outbox.values().stream().map(Stored::row).toList(), peers, now);
                 plan.deletes().forEach(row -> outbox.remove(row.id()));
                 for (var insert : plan.inserts()) {
                     var next = insert.occurrence();
@@ -279,5 +284,18 @@ class RepeatPlannerTest {
             assertThatThrownBy(() -> farm.recurring(name, daily("07:00"), at -> new Fed("hens")))
                     .hasMessageContaining("but was \"" + name + "\"");
         }
+    }
+
+    @Test
+    void the_event_of_a_stopped_instance_is_kept_until_it_is_about_to_occur() {
+        stop(start(named("milking", milk("23:00"))));
+        peers = new Peers(Set.of(), Set.of(), Set.of(new Declared(Declared.Kind.RECURRING, "milking")), Instant.EPOCH);
+        Runnable other = start();
+        assertThat(outbox).hasSize(1);
+
+        now = outbox.values().iterator().next().row().due().minusSeconds(2);
+        other.run();
+
+        assertThat(outbox).isEmpty();
     }
 }

@@ -1,0 +1,99 @@
+package dev.warren;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Declared.Kind;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
+import dev.warren.messaging.ordering.Turns;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Maintains the rows of {@code ordered_types} for the handlers of this instance, and deletes those of removed ones. */
+final class OrderedTypes implements InstanceDeclarations.Observer {
+
+    private static final String INSERT = "insert into /*warren.*/ordered_types values (?, ?) on conflict do nothing";
+    private static final String DELETE = "delete from /*warren.*/ordered_types where type = ?";
+    private static final String HAS_QUEUE = "select from /*warren.*/warren_queues where service = ? and queue = ?";
+
+    private final Participant service;
+    private final Clock clock;
+    private final Set<String> ordered = new TreeSet<>();
+    private final Set<String> unordered = new HashSet<>();
+
+    /** So that a row which disappears returns with its time. */
+    private final Map<String, Instant> lastSeen = new ConcurrentHashMap<>();
+
+    OrderedTypes(Participant service, List<HandlerDefinition> handlers, Clock clock) {
+        this.service = service;
+        this.clock = clock;
+        handlers.forEach(it ->
+                (it.ordered() ? ordered : unordered).add(new Turns(service, it.givenName()).orderedType(it.type())));
+    }
+
+    List<Declared> declarations() {
+        return ordered.stream().map(it -> new Declared(Kind.ORDERED, it)).toList();
+    }
+
+    /** A new type needs the broker first: no handler may wait for what its queue has never got. */
+    boolean hasNewType(Connection transaction) throws SQLException {
+        return !Turns.types(transaction).keySet().containsAll(ordered);
+    }
+
+    @Override
+    public void observe(Connection transaction, Peers peers) throws SQLException {
+        Map<String, Instant> stored = Turns.types(transaction);
+        lastSeen.putAll(stored);
+        for (String row : ordered) {
+            if (!stored.containsKey(row)) {
+                Sql.update(
+                        transaction,
+                        INSERT,
+                        row,
+                        lastSeen.computeIfAbsent(row, it -> clock.instant().truncatedTo(ChronoUnit.MILLIS)));
+            }
+        }
+        for (var row : new TreeMap<>(stored).entrySet()) {
+            if (new Turns(service).isOwnType(row.getKey())
+                    && !ordered.contains(row.getKey())
+                    && isObsolete(transaction, row.getKey(), row.getValue(), peers)) {
+                Sql.update(transaction, DELETE, row.getKey());
+            }
+        }
+    }
+
+    private boolean isObsolete(Connection transaction, String row, Instant since, Peers peers) throws SQLException {
+        if (unordered.contains(row)) {
+            return !peers.isRunning(new Declared(Kind.ORDERED, row));
+        }
+        String handler = row.contains(" ") ? row.substring(row.indexOf('/') + 1, row.indexOf(' ')) : "";
+        String type = row.substring(row.indexOf(' ') + 1);
+        if (!since.isBefore(peers.removedBefore())
+                || peers.lacking(Kind.HANDLER)
+                        .anyMatch(it -> it.name().equals(handler) && it.type().equals(type))) {
+            return false;
+        }
+        // The other types of its handler would wait for this one.
+        if (peers.own().stream()
+                .anyMatch(it -> it.kind() == Kind.HANDLER && it.name().equals(handler))) {
+            return true;
+        }
+        // A handler that returns to its queue needs the order for its backlog.
+        String queue = service.handlerQueue(handler.isEmpty() ? type : handler);
+        return !service.consumes().isEmpty()
+                && Sql.select(transaction, HAS_QUEUE, it -> true, service.name(), queue)
+                        .isEmpty();
+    }
+}

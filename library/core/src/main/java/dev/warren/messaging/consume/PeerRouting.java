@@ -1,0 +1,136 @@
+package dev.warren.messaging.consume;
+
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.broker.Delivery;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.events.PlainMessages;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.Declared.Kind;
+import dev.warren.messaging.instances.InstanceDeclarations;
+import dev.warren.messaging.instances.Peers;
+import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.retry.FailedMessages;
+import dev.warren.messaging.retry.UnknownTypes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the messages that handlers of other instances need. Never blocks. Thread-safe. */
+final class PeerRouting {
+
+    private static final Logger log = LoggerFactory.getLogger(InstanceDeclarations.class);
+
+    /** Three times the delay of a postponed message. */
+    private static final Duration REPORT_LASTS = Duration.ofSeconds(30);
+
+    private static final int POSTPONEMENTS_FOR_A_READING = 2;
+
+    private final ProblemLog problems = new ProblemLog(log);
+    private final Participant service;
+    private final Map<String, Long> lastWaits = new ConcurrentSkipListMap<>();
+    private volatile @Nullable InstanceDeclarations instances;
+
+    PeerRouting(Participant service) {
+        this.service = service;
+    }
+
+    void shareWith(InstanceDeclarations declarations) {
+        instances = declarations;
+    }
+
+    private Peers peers() {
+        InstanceDeclarations known = instances;
+        return known == null ? Peers.NONE : known.peers();
+    }
+
+    /** Returns whether a message for which this instance has no handler is to wait for another one. */
+    boolean mayHandle(Recipient recipient, Delivery delivery) {
+        String type = UnknownTypes.typeOf(delivery);
+        if (waitsFor(handlers(recipient, type).toList())) {
+            return true;
+        }
+        // The instance that has sent this copy may have started after the last reading.
+        InstanceDeclarations known = instances;
+        if (known != null
+                && type != null
+                && delivery.envelope().getExchange().equals(service.ownExchange())
+                && FailedMessages.postponements(Headers.of(delivery.properties())) < POSTPONEMENTS_FOR_A_READING) {
+            known.refreshSoon();
+            return true;
+        }
+        return false;
+    }
+
+    /** A message that names no handler can go to any that has no reserved queue. */
+    Stream<Declared> handlers(Recipient recipient, @Nullable String type) {
+        return peers().otherHandlers(Kind.HANDLER)
+                .filter(it -> it.type().equals(type))
+                .filter(it -> recipient.name() == null
+                        ? !it.queue().startsWith(service.name() + ".queue.")
+                        : it.name().equals(recipient.name()));
+    }
+
+    /** Returns whether only other instances know the alias or the source of a message that this one cannot read. */
+    boolean mayRead(Delivery delivery) {
+        Peers peers = peers();
+        String source = PlainMessages.sourceQueue(delivery.properties());
+        return waitsFor((source == null
+                        ? peers.lacking(Kind.ALIAS)
+                                .filter(it -> it.name().equals(UnknownTypes.typeOf(delivery))
+                                        || PlainMessages.names(delivery).contains(it.name()))
+                        : peers.lacking(Kind.SOURCE)
+                                .filter(it -> it.queue().equals(source)
+                                        && peers.isRunning(it)
+                                        && !service.routes().queues().contains(source)))
+                .toList());
+    }
+
+    /** Returns the handlers of other instances that would get a message to the service if they ran here. */
+    List<Declared> sharing(Delivery delivery, String type) {
+        Peers peers = peers();
+        if (peers.lacking().isEmpty()) {
+            return List.of();
+        }
+        String source = PlainMessages.sourceQueue(delivery.properties());
+        return handlers(new Recipient(service, null), type)
+                .filter(it ->
+                        source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
+                // Named handlers replace an unnamed one that has stopped.
+                .filter(it -> !it.name().isEmpty() || peers.isRunning(it))
+                .toList();
+    }
+
+    /** The queue of a stopped handler may be deleted, so its copy waits in the service's queue. */
+    Destination destination(Declared handler) {
+        return new Destination(
+                new Recipient(service, handler.name()), peers().isRunning(handler) ? handler.queue() : service.queue());
+    }
+
+    private boolean waitsFor(List<Declared> declared) {
+        if (!declared.isEmpty() && declared.stream().noneMatch(peers()::isRunning)) {
+            String what =
+                    (declared.getFirst().name() + " " + declared.getFirst().type()).strip();
+            lastWaits.put(what, System.nanoTime());
+            problems.occurred(what, describe(what));
+        }
+        return !declared.isEmpty();
+    }
+
+    Optional<String> waiting() {
+        lastWaits.values().removeIf(it -> System.nanoTime() - it > REPORT_LASTS.toNanos());
+        return lastWaits.isEmpty() ? Optional.empty() : Optional.of(describe(String.join(", ", lastWaits.keySet())));
+    }
+
+    private static String describe(String what) {
+        return ("Messages wait for an instance that handles %s, and become dead letters after %s minutes. Start one. If the"
+                        + " handler is removed, run this in Warren's schema: update %s set removed_before = now()")
+                .formatted(what, InstanceDeclarations.REMOVED_AFTER.toMinutes(), "warren_instances");
+    }
+}

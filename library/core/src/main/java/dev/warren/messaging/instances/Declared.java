@@ -1,0 +1,48 @@
+package dev.warren.messaging.instances;
+
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** One thing that an instance declares. The parts that its kind does not have are empty. */
+@ApiStatus.Internal
+public record Declared(Kind kind, String name, String type, String queue) {
+
+    /** The names are stored. */
+    public enum Kind {
+        /** A handler, saga or decider, with a type and the queue of its retries. A default handler has no name. */
+        HANDLER,
+        /** A handler's name and type, with a queue of plain messages that it gets. */
+        SOURCE,
+        /** A handler that Warren's exchange for the type feeds, so that the journal can recover it. */
+        SUBSCRIBER,
+        /** A type of which the journal may not keep every message. */
+        UNJOURNALLED,
+        ALIAS,
+        /** A row of {@code ordered_types}. */
+        ORDERED,
+        /** The handler name of a saga. */
+        SAGA,
+        RECURRING,
+        ERASURE
+    }
+
+    public Declared(Kind kind, String name) {
+        this(kind, name, "", "");
+    }
+
+    public boolean isSameHandler(Declared other) {
+        return kind == other.kind && name.equals(other.name) && type.equals(other.type);
+    }
+
+    String text() {
+        return String.join("\t", kind.name(), name, type, queue);
+    }
+
+    /** Returns nothing for a kind of a later release. */
+    static Stream<Declared> parse(String text) {
+        String[] parts = text.split("\t", 4);
+        return Stream.of(Kind.values())
+                .filter(it -> it.name().equals(parts[0]))
+                .map(it -> new Declared(it, parts[1], parts[2], parts[3]));
+    }
+}

@@ -1,0 +1,34 @@
+package dev.warren.messaging.instances;
+
+import dev.warren.messaging.instances.Declared.Kind;
+import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What the other instances of the service have declared, at one time. Immutable.
+ *
+ * @param own what this instance declares
+ * @param running what other running instances declare
+ * @param lacking what other instances declare and this one does not, until it counts as removed
+ * @param removedBefore what no instance has declared since this time counts as removed
+ */
+@ApiStatus.Internal
+public record Peers(Set<Declared> own, Set<Declared> running, Set<Declared> lacking, Instant removedBefore) {
+
+    public static final Peers NONE = new Peers(Set.of(), Set.of(), Set.of(), Instant.EPOCH);
+
+    public Stream<Declared> lacking(Kind kind) {
+        return lacking.stream().filter(it -> it.kind() == kind);
+    }
+
+    /** Like {@link #lacking(Kind)}, without the handlers that this instance has on another queue. */
+    public Stream<Declared> otherHandlers(Kind kind) {
+        return lacking(kind).filter(it -> own.stream().noneMatch(it::isSameHandler));
+    }
+
+    public boolean isRunning(Declared declared) {
+        return running.contains(declared);
+    }
+}

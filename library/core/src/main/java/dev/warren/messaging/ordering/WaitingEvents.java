@@ -1,0 +1,88 @@
+package dev.warren.messaging.ordering;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.ordering.Predecessors.Predecessor;
+import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.retention.AgedRows;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The ordered events of one handler that were held or have failed. An event that never arrived does not name its own
+ * predecessor, so only this record shows what its successors must still wait for. The caller owns the transaction.
+ */
+@ApiStatus.Internal
+public record WaitingEvents(Recipient recipient) {
+
+    /** A row must not outlast the inbox row that shows that its event is finished. */
+    public static final AgedRows FORGOTTEN =
+            AgedRows.deleted("/*warren.*/warren_waiting_events", "at", Turns.REMEMBERED);
+
+    private static final String ADD = """
+            insert into /*warren.*/warren_waiting_events values (?, ?, ?, ?, ?)
+            on conflict (scope, message_id) do update set at = excluded.at""";
+
+    /** Ids are only roughly in commit order, so the links between held events come first. */
+    private static final String LAST_BEFORE = """
+            with recursive behind (id) as (
+                select ?::text
+                union
+                select message_id from behind join /*warren.*/held_events on waits_for = id)
+            select type, message_id from /*warren.*/warren_waiting_events as waiting
+            where scope = ? and message_id < ? and inbox_id::text not in (table behind)
+              and not exists (select from /*warren.*/inbox where inbox.message_id = inbox_id)
+            order by exists (
+                select from /*warren.*/held_events as next
+                where waits_for = inbox_id::text and next.message_id not in (table behind)), message_id desc
+            limit 1""";
+
+    public void add(Connection transaction, UUID id, BasicProperties event, Instant now) throws SQLException {
+        Sql.defer(transaction, ADD, scope(event), id, String.valueOf(event.getType()), recipient.inboxId(id), now);
+    }
+
+    /** Makes the events that are held for a skipped one name the last unfinished event before it instead. */
+    public void bypass(Connection transaction, UUID skipped, Instant now) throws SQLException {
+        String awaited = recipient.inboxId(skipped).toString();
+        Turns.lock(transaction, List.of(awaited));
+        var successors = Sql.select(
+                transaction,
+                "select message_id, properties from /*warren.*/held_events where waits_for = ?",
+                row -> Map.entry(row.text("message_id"), WireProperties.read(row.bytes("properties"))),
+                awaited);
+        for (var successor : successors) {
+            for (Predecessor earlier : Sql.select(
+                    transaction,
+                    LAST_BEFORE,
+                    row -> new Predecessor(row.text("type"), row.id("message_id")),
+                    awaited,
+                    scope(successor.getValue()),
+                    skipped)) {
+                var properties =
+                        Turns.withPredecessorSeen(Predecessors.replaceLast(successor.getValue(), earlier), now);
+                Sql.update(
+                        transaction,
+                        "update /*warren.*/held_events set properties = ? where message_id = ?",
+                        WireProperties.write(properties),
+                        successor.getKey());
+            }
+        }
+    }
+
+    private UUID scope(BasicProperties event) {
+        String scope = String.join(
+                " ",
+                recipient.label(),
+                Headers.text(event, "cloudEvents:source"),
+                Headers.text(event, "cloudEvents:subject"));
+        return UUID.nameUUIDFromBytes(scope.getBytes(StandardCharsets.UTF_8));
+    }
+}
