@@ -111,6 +111,23 @@ class DifferentInstancesIT {
     }
 
     @Test
+    void a_dead_letter_of_an_unnamed_handler_reaches_its_replacements_in_all_instances() throws Exception {
+        Warren before = workshop.start(workshop.service().on(Job.class, (job, it) -> {
+            throw new NonRetryableException("not yet");
+        }));
+        workshop.publish(new Job("a"));
+        UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
+        before.close();
+        workshop.start(worker("export")).close();
+
+        workshop.start(worker("index")).deadLetters().redrive(letter, false, "alice");
+        awaitRows("done", 1);
+        workshop.start(worker("export"));
+
+        await().untilAsserted(() -> assertThat(workshop.done()).containsOnly("index a", "export a"));
+    }
+
+    @Test
     void each_worker_catches_up_and_any_of_them_recovers_the_events_of_all() throws Exception {
         Warren web = workshop.start(workshop.service());
         workshop.publish(new Job("past"));

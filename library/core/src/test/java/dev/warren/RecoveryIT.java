@@ -178,6 +178,8 @@ class RecoveryIT {
         before.close();
         backup.restore(warehouse.database);
 
+        // The backup is so recent that the instance in it would count as running.
+        warehouse.execute("update warren_instances set is_stopped = true");
         Warren restored = warehouse.start(members.get()
                 .handler(
                         "renamed",

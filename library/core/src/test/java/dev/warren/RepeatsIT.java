@@ -70,9 +70,6 @@ class RepeatsIT {
         assertThat(dueAt(later)).hasSize(1);
 
         garden().start().close();
-        assertThat(dueAt(later)).as("another instance may still declare it").hasSize(1);
-        confirmRemoval();
-        garden().start().close();
         assertThat(dueAt(tomorrow)).containsExactlyInAnyOrder(delayed, retry);
         assertThat(dueAt(later)).isEmpty();
     }
@@ -103,13 +100,8 @@ class RepeatsIT {
         weekly.start().close();
         assertThat(Sql.select(database, sql, row -> row.text("row"))).hasSize(1).isEqualTo(first);
 
-        confirmRemoval();
         toExchange.get().start().close();
         assertThat(Sql.select(database, sql, row -> row.text("row"))).isEmpty();
-    }
-
-    private void confirmRemoval() throws Exception {
-        Sql.transact(database, it -> Sql.update(it, "update warren_instances set removed_before = now()"));
     }
 
     /** Stores an event as the version of Warren without names did; as a delayed retry if it is due after its time. */

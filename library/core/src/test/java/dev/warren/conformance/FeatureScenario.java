@@ -296,11 +296,7 @@ final class FeatureScenario {
 
     private void finish() throws Exception {
         if (features.has(RECURRING)) {
-            system.publishers.close();
-            Sql.update(
-                    system.database.direct,
-                    "update %s set removed_before = now()"
-                            .formatted(system.outbox().replace("outbox", "warren_instances")));
+
             // A release without the schedules withdraws their next occurrences.
             system.publishers.start();
         }

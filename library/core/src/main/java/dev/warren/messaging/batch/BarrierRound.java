@@ -28,8 +28,11 @@ final class BarrierRound {
             where claimed_at < ?::timestamptz + interval '2 minutes' and said_at <= ?
               and (? or (exchange = ? and routing_key = any(?))) limit 1""";
 
-    List<QueueProgress> queues;
+    /** A paused handler or a refused event must not stop the deadlines for ever. */
+    private static final Duration LONGEST_AFTER_RECOVERY = Duration.ofMinutes(10);
 
+    List<QueueProgress> queues;
+    private final List<QueueProgress> own;
     private final String exchange;
     private final DataSource database;
     private final Machine machine;
@@ -40,12 +43,13 @@ final class BarrierRound {
 
     private @Nullable Instant result;
     private boolean awaitsCopies;
-    private boolean followsRecovery;
+    private Instant awaitsAllUntil = Instant.MIN;
     private volatile String obstacle = "the broker or the database";
 
     /** @param exchange through which the service sends copies to its own queues */
     BarrierRound(List<QueueProgress> queues, String exchange, DataSource database, Machine machine) {
         this.queues = queues;
+        own = queues;
         this.exchange = exchange;
         this.database = database;
         this.machine = machine;
@@ -55,6 +59,8 @@ final class BarrierRound {
     /** Call it after the queues have advanced. Returns the time before which all messages are finished, once it is known. */
     Optional<Instant> advance() throws SQLException {
         Instant now = machine.now();
+        boolean followsRecovery = now.isBefore(awaitsAllUntil);
+        queues = followsRecovery ? queues : own;
         if (queues.isEmpty()) {
             return Optional.of(now);
         }
@@ -88,7 +94,7 @@ final class BarrierRound {
     /** Starts over for all queues and the whole outbox, because a recovered handler may publish the saga's reply. */
     void awaitRecovery(List<QueueProgress> all) {
         queues = all;
-        followsRecovery = true;
+        awaitsAllUntil = machine.now().plus(LONGEST_AFTER_RECOVERY);
         awaited = machine.now();
         result = null;
         awaitsCopies = false;

@@ -78,17 +78,20 @@ final class MessageCopies {
     }
 
     /** A retry queue cannot be searched, so the database must know that an ordered event is unfinished. */
-    void noteWaiting(IncomingEvent event) throws AbandonedException {
-        var properties = event.delivery().properties();
-        if (Predecessors.areNamed(properties)) {
-            outages.transact(event.delivery(), transaction -> {
-                new WaitingEvents(event.route().recipient())
+    void noteWaiting(Settlement.Source source) throws AbandonedException {
+        var properties = source.delivery().properties();
+        String id = String.valueOf(properties.getMessageId());
+        if (Predecessors.areNamed(properties)
+                && Predecessors.isId(id)
+                && FailedMessages.postponements(Headers.of(properties)) == 0) {
+            outages.transact(source.delivery(), transaction -> {
+                new WaitingEvents(source.recipient())
                         .add(
                                 transaction,
-                                event.event().id(),
+                                UUID.fromString(id),
                                 properties,
                                 context.machine().now());
-                return event;
+                return id;
             });
         }
     }

@@ -130,8 +130,8 @@ final class Router {
             return;
         }
         boolean isForPeers = !elsewhere.isEmpty()
-                && (!isAddressed(queue, delivery) || unnamed(event.type()).isEmpty())
-                && (isReplay || messages.isForeign(delivery));
+                && (unnamed(event.type()).isEmpty()
+                        || (!isAddressed(queue, delivery) && (isReplay || messages.isForeign(delivery))));
         var local = routes.stream()
                 .filter(it -> !hasOwnQueue(it) || it.queue().equals(queue))
                 .findFirst();

@@ -78,7 +78,7 @@ final class Settlement {
                                 failed.reason());
                         finish(event, Outcome.Done.HANDLED);
                     } else {
-                        copies.noteWaiting(event);
+
                         store(source, failed.classified(), failed, route.returning(event));
                     }
                     // Only now, or another suspect could crash the process while this one has no counter.
@@ -143,6 +143,7 @@ final class Settlement {
             Source source, Failure failure, Outcome.@Nullable Failed failed, Optional<ReturningMessage> returning)
             throws AbandonedException {
         String stackTrace = failed == null ? null : failed.stackTrace();
+        copies.noteWaiting(source);
         Copy copy = copies.store(source, failure, stackTrace);
         if (returning.isPresent()) {
             copies.holdDeadlines(source.delivery(), returning.get(), copy.delay());

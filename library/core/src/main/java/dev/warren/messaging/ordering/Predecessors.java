@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The header in which an event names the last one of each type that was committed before it about the same subject, oldest first. Numbers would
@@ -102,7 +103,8 @@ public final class Predecessors {
                         .collect(Collectors.joining(" ")));
     }
 
-    static boolean isId(String text) {
+    @ApiStatus.Internal
+    public static boolean isId(String text) {
         return ID.matcher(text).matches();
     }
 

@@ -46,7 +46,9 @@ public record WaitingEvents(Recipient recipient) {
             limit 1""";
 
     public void add(Connection transaction, UUID id, BasicProperties event, Instant now) throws SQLException {
-        Sql.defer(transaction, ADD, scope(event), id, String.valueOf(event.getType()), recipient.inboxId(id), now);
+        // An unreadable message can state a type that the database would refuse.
+        String type = String.valueOf(event.getType()).replaceAll("[^!-~]", "?");
+        Sql.defer(transaction, ADD, scope(event), id, type, recipient.inboxId(id), now);
     }
 
     /** Makes the events that are held for a skipped one name the last unfinished event before it instead. */

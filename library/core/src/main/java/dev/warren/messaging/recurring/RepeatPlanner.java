@@ -40,7 +40,7 @@ final class RepeatPlanner {
     /**
      * The changes for one transaction. Rows are deleted first, because an insert may reuse an id.
      *
-     * @param kept the rows that are left for now, because another instance declares them
+     * @param kept the rows that are left for now, because another running instance declares them
      */
     record Plan(List<Pending> deletes, List<Insert> inserts, List<Next> upcoming, List<Pending> kept) {
 
@@ -83,11 +83,10 @@ final class RepeatPlanner {
         var plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Pending row : unmatched) {
             var declared = new Declared(Declared.Kind.RECURRING, String.valueOf(row.name()));
-            boolean isOfPeer = peers.lacking().contains(declared)
+            boolean isOfPeer = peers.isRunning(declared)
                     && expected.stream().noneMatch(it -> it.name().equals(row.name()));
             if (isOfPeer && isFromOlderInstance(row, now)) {
-                // A removed event must not occur once more, so its instance has to be back in time.
-                (peers.isRunning(declared) || !isImminent(row.due(), now) ? plan.kept() : plan.deletes()).add(row);
+                plan.kept().add(row);
             } else if (isObsolete(row, now)) {
                 plan.deletes().add(row);
             }

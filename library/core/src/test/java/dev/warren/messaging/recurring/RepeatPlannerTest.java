@@ -287,13 +287,15 @@ class RepeatPlannerTest {
     }
 
     @Test
-    void the_event_of_a_stopped_instance_is_kept_until_it_is_about_to_occur() {
+    void the_event_of_another_instance_is_kept_while_that_runs() {
         stop(start(named("milking", milk("23:00"))));
-        peers = new Peers(Set.of(), Set.of(), Set.of(new Declared(Declared.Kind.RECURRING, "milking")), Instant.EPOCH);
+        var milking = Set.of(new Declared(Declared.Kind.RECURRING, "milking"));
+        peers = new Peers(Set.of(), milking, milking, Instant.EPOCH);
         Runnable other = start();
         assertThat(outbox).hasSize(1);
 
         now = outbox.values().iterator().next().row().due().minusSeconds(2);
+        peers = Peers.NONE;
         other.run();
 
         assertThat(outbox).isEmpty();
