@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Maintains the rows of {@code ordered_types} for the handlers of this instance, and deletes those of removed ones. */
 final class OrderedTypes implements InstanceDeclarations.Observer {
@@ -32,9 +31,6 @@ final class OrderedTypes implements InstanceDeclarations.Observer {
     private final Clock clock;
     private final Set<String> ordered = new TreeSet<>();
     private final Set<String> unordered = new HashSet<>();
-
-    /** So that a row which disappears returns with its time. */
-    private final Map<String, Instant> lastSeen = new ConcurrentHashMap<>();
 
     OrderedTypes(Participant service, List<HandlerDefinition> handlers, Clock clock) {
         this.service = service;
@@ -55,14 +51,10 @@ final class OrderedTypes implements InstanceDeclarations.Observer {
     @Override
     public void observe(Connection transaction, Peers peers) throws SQLException {
         Map<String, Instant> stored = Turns.types(transaction);
-        lastSeen.putAll(stored);
+
         for (String row : ordered) {
             if (!stored.containsKey(row)) {
-                Sql.update(
-                        transaction,
-                        INSERT,
-                        row,
-                        lastSeen.computeIfAbsent(row, it -> clock.instant().truncatedTo(ChronoUnit.MILLIS)));
+                Sql.update(transaction, INSERT, row, clock.instant().truncatedTo(ChronoUnit.MILLIS));
             }
         }
         for (var row : new TreeMap<>(stored).entrySet()) {

@@ -70,7 +70,8 @@ final class ServiceParts {
         var configuration = engine.configuration();
         var messages = new EventMessages<>(
                 service.participant(), service.contract(configuration.versions()), configuration.encoding());
-        commits = new CommitWatcher(infrastructure.database(), relay);
+        commits = new CommitWatcher(
+                infrastructure.database(), relay, configuration.outbox().claimAge());
         publisher = new Publisher(
                 messages,
                 new Publisher.Declared(

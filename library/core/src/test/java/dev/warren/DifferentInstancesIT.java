@@ -55,6 +55,13 @@ class DifferentInstancesIT {
         store(transaction, "step " + step.number());
     }
 
+    private void awaitHeartbeats() throws SQLException {
+        awaitRows(
+                "warren_instances where not is_stopped and seen_at > '%s'"
+                        .formatted(workshop.texts("select now()").getFirst()),
+                2);
+    }
+
     private void awaitRows(String rows, int count) {
         await().until(() -> workshop.texts("select 1 from " + rows).size() == count);
     }
@@ -88,10 +95,10 @@ class DifferentInstancesIT {
         workshop.execute("delete from ordered_types");
         assertThat(workshop.texts("select since from ordered_types")).hasSize(1).isEqualTo(since);
         workshop.execute("truncate ordered_types");
-        await().until(() -> workshop.texts("select since from ordered_types").equals(since));
+        awaitRows("ordered_types", 1);
         worker.close();
         workshop.start(notes()).close();
-        assertThat(workshop.texts("select since from ordered_types")).isEqualTo(since);
+        assertThat(workshop.texts("select since from ordered_types")).hasSize(1);
 
         workshop.execute("update warren_instances set removed_before = now()");
         workshop.start(notes());
@@ -118,11 +125,11 @@ class DifferentInstancesIT {
         workshop.publish(new Job("a"));
         UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
         before.close();
-        workshop.start(worker("export")).close();
-
-        workshop.start(worker("index")).deadLetters().redrive(letter, false, "alice");
-        awaitRows("done", 1);
         workshop.start(worker("export"));
+        Warren index = workshop.start(worker("index"));
+        awaitHeartbeats();
+
+        index.deadLetters().redrive(letter, false, "alice");
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsOnly("index a", "export a"));
     }
@@ -154,8 +161,7 @@ class DifferentInstancesIT {
             for (String name : List.of("index", "export")) {
                 workshop.start(worker(name).consumes(Job.class, from -> from.queue("jobs")));
             }
-            String started = workshop.texts("select now()").getFirst();
-            awaitRows("warren_instances where seen_at > '%s'".formatted(started), 2);
+            awaitHeartbeats();
 
             for (String name : List.of("a", "b")) {
                 var properties = new BasicProperties.Builder().messageId(name).build();

@@ -1,6 +1,5 @@
 package dev.warren;
 
-import java.util.List;
 import static dev.warren.Warehouse.awaitGap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;

@@ -10,7 +10,6 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.DistributionSummary;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -31,13 +30,11 @@ class RepeatedWorkIT {
 
     @Test
     void a_long_transaction_leaves_the_events_that_a_sweep_has_claimed_to_that_sweep() throws Exception {
-        Warren warren = workshop.start(workshop.service()
-                .set("messaging.outbox.claim-age", Duration.ofHours(1))
-                .on(Job.class, (job, it) -> store(it, job.name())));
+        Warren warren = workshop.start(workshop.service().on(Job.class, (job, it) -> store(it, job.name())));
 
         warren.transact(transaction -> {
             warren.publish(transaction, new Job("claimed"));
-            Sql.update(transaction, "update outbox set claimed_at = said_at + interval '1 second'");
+            Sql.update(transaction, "update outbox set claimed_at = said_at + interval '1 minute'");
             warren.publish(transaction, new Job("own"));
             return Sql.select(transaction, "select pg_sleep(2)", row -> true);
         });

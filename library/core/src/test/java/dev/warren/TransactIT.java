@@ -60,7 +60,7 @@ class TransactIT {
     @BeforeEach
     void reset() {
         RECEIVED.clear();
-        checksBefore = RecordingDriver.count(DATABASE, "select id from outbox");
+        checksBefore = RecordingDriver.count(DATABASE, "select id, said_at");
     }
 
     @Test
@@ -151,7 +151,7 @@ class TransactIT {
     }
 
     private long checks() {
-        return RecordingDriver.count(DATABASE, "select id from outbox") - checksBefore;
+        return RecordingDriver.count(DATABASE, "select id, said_at") - checksBefore;
     }
 
     /** An event that was sent by mistake arrives before the last one. */

@@ -243,14 +243,14 @@ class ListenersIT {
 
     @Test
     void neither_the_application_nor_a_listener_needs_a_query_on_the_outbox_to_publish() {
-        long before = RecordingDriver.count(database, "select id from outbox");
+        long before = RecordingDriver.count(database, "select id, said_at");
 
         rollBack(() -> warren.publish(new Joined("guest 1")));
         club.inTransaction(() -> club.inTransaction(() -> warren.publish(new Joined("guest 2"))));
 
         await().untilAsserted(() -> assertThat(club.notes("guest"))
                 .containsExactlyInAnyOrder("guest 2 joined", "guest 2 welcomed from web"));
-        assertThat(RecordingDriver.count(database, "select id from outbox")).isEqualTo(before);
+        assertThat(RecordingDriver.count(database, "select id, said_at")).isEqualTo(before);
     }
 
     @Test

@@ -171,7 +171,7 @@ final class DeadlineBarrier {
         }
         wanted.forEach(it -> attempt(it::advance));
         rounds.forEach((handler, round) -> {
-            if (!handler.equals(DECIDER)) {
+            if (!handler.equals(DECIDER) && !round.queues.isEmpty()) {
                 if (!recovery.isChecked()) {
                     return;
                 }

@@ -92,7 +92,7 @@ final class PeerRouting {
                 .toList());
     }
 
-    /** Returns the handlers of other instances that would get a message to the service if they ran here. */
+    /** Returns the running handlers of other instances that would get a message to the service if they ran here. */
     List<Declared> sharing(Delivery delivery, String type) {
         Peers peers = peers();
         if (peers.lacking().isEmpty()) {
@@ -102,25 +102,24 @@ final class PeerRouting {
         return handlers(new Recipient(service, null), type)
                 .filter(it ->
                         source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
-                // Named handlers replace an unnamed one that has stopped.
-                .filter(it -> !it.name().isEmpty() || peers.isRunning(it))
+                // A stopped handler may be renamed, so that its copies would take effect twice after a rollback.
+                .filter(peers::isRunning)
                 .toList();
     }
 
-    /** The queue of a stopped handler may be deleted, so its copy waits in the service's queue. */
-    Destination destination(Declared handler) {
-        return new Destination(
-                new Recipient(service, handler.name()), peers().isRunning(handler) ? handler.queue() : service.queue());
-    }
-
     private boolean waitsFor(List<Declared> declared) {
-        if (!declared.isEmpty() && declared.stream().noneMatch(peers()::isRunning)) {
+        if (!declared.isEmpty() && declared.stream().noneMatch(this::mayBeRunning)) {
             String what =
                     (declared.getFirst().name() + " " + declared.getFirst().type()).strip();
             lastWaits.put(what, System.nanoTime());
             problems.occurred(what, describe(what));
         }
         return !declared.isEmpty();
+    }
+
+    private boolean mayBeRunning(Declared it) {
+        return peers().isRunning(it)
+                || peers().isRunning(new Declared(Kind.SUBSCRIBER, it.name(), it.type(), it.queue()));
     }
 
     Optional<String> waiting() {

@@ -147,7 +147,7 @@ final class Router {
                 .filter(it -> local.filter(it::equals).isEmpty())
                 .forEach(it -> others.add(new Destination(it.recipient(), it.queue())));
         if (isForPeers) {
-            elsewhere.forEach(it -> others.add(peers.destination(it)));
+            elsewhere.forEach(it -> others.add(new Destination(new Recipient(service, it.name()), it.queue())));
         }
         boolean isLast = recipient(queue, delivery).name() == null
                 && unnamed(event.type()).isEmpty();

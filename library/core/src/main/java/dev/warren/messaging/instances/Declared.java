@@ -20,7 +20,7 @@ public record Declared(Kind kind, String name, String type, String queue) {
         ALIAS,
         /** A row of {@code ordered_types}. */
         ORDERED,
-        /** The handler name of a saga. */
+
         SAGA,
         RECURRING,
         ERASURE

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -62,7 +61,7 @@ record InstanceRows(Participant service, UUID instance) {
                 .orElseThrow();
         var all = new ArrayList<>(recorded);
         Sql.select(transaction, SUBSCRIPTIONS, row -> ofEarlierRelease(row, recorded, present), service.name())
-                .forEach(it -> it.ifPresent(all::add));
+                .forEach(all::addAll);
         var running = new HashSet<Declared>();
         var lacking = new HashSet<Declared>();
         for (Instance it : all) {
@@ -86,7 +85,7 @@ record InstanceRows(Participant service, UUID instance) {
                 row.time("removed_before"));
     }
 
-    private Optional<Instance> ofEarlierRelease(Row row, List<Instance> recorded, Instant present) throws SQLException {
+    private List<Instance> ofEarlierRelease(Row row, List<Instance> recorded, Instant present) throws SQLException {
         String name = row.text("handler");
         String queue = Objects.requireNonNullElse(
                 row.text("watched_queue"), name.isEmpty() ? service.queue() : service.handlerQueue(name));
@@ -96,10 +95,13 @@ record InstanceRows(Participant service, UUID instance) {
                 .anyMatch(it -> it.seenAt().plus(SILENCE).isAfter(seenAt)
                         && it.declared().stream().anyMatch(handler::isSameHandler));
         if (isRecorded || seenAt.plus(InstanceDeclarations.REMOVED_AFTER).isBefore(row.time("latest"))) {
-            return Optional.empty();
+            return List.of();
         }
-        var declared = List.of(handler, new Declared(Kind.SUBSCRIBER, name, handler.type(), queue));
-        return Optional.of(new Instance(
-                false, declared, seenAt, seenAt.isAfter(present.minus(SILENCE.multipliedBy(2))), Instant.EPOCH));
+        // Its stop is not recorded, so only a recovery takes it for running.
+        var subscriber = new Declared(Kind.SUBSCRIBER, name, handler.type(), queue);
+        boolean isRecent = seenAt.isAfter(present.minus(SILENCE.multipliedBy(2)));
+        return List.of(
+                new Instance(false, List.of(handler), seenAt, false, Instant.EPOCH),
+                new Instance(false, List.of(subscriber), seenAt, isRecent, Instant.EPOCH));
     }
 }

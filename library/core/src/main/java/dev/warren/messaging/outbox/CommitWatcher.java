@@ -43,12 +43,8 @@ public final class CommitWatcher implements AutoCloseable {
     /** Less than the age at which a sweep claims it. */
     private static final Duration FOLLOWED = Duration.ofSeconds(4);
 
-    /** A claim counts from the insert, so after a longer transaction a sweep may take the row at any moment. */
-    static final Duration FRESH = Duration.ofSeconds(1);
-
     private static final String STORED =
-            "select id, said_at > now() - interval '%s ms' as is_fresh from /*warren.*/outbox where id = any(?)"
-                    .formatted(FRESH.toMillis());
+            "select id, said_at > now() - ? * interval '1 ms' as is_fresh from /*warren.*/outbox where id = any(?)";
 
     private static final String CLAIM = """
             update /*warren.*/outbox set claimed_at = now() where id = any(array(
@@ -62,6 +58,9 @@ public final class CommitWatcher implements AutoCloseable {
     /** @param mayBeOpen whether its transaction may still commit if the row is not visible yet */
     private record Followed(Message message, long since, boolean mayBeOpen) {}
 
+    /** A claim counts from the insert, so after a longer transaction a sweep may take the row at any moment. */
+    final Duration freshFor;
+
     private final ProblemLog problems = new ProblemLog(log);
     private final DataSource database;
     private final Consumer<List<Message>> relay;
@@ -71,7 +70,8 @@ public final class CommitWatcher implements AutoCloseable {
     private final Thread follower = Waits.thread("publisher", this::follow);
 
     /** @param relay takes over what is committed; never blocks */
-    public CommitWatcher(DataSource database, Consumer<List<Message>> relay) {
+    public CommitWatcher(DataSource database, Consumer<List<Message>> relay, Duration claimAge) {
+        freshFor = claimAge.dividedBy(3);
         this.database = database;
         this.relay = relay;
     }
@@ -145,8 +145,12 @@ public final class CommitWatcher implements AutoCloseable {
             var there = new HashSet<UUID>();
             var own = new HashSet<UUID>();
             var old = new ArrayList<UUID>();
-            for (var found :
-                    Sql.select(database, STORED, row -> Map.entry(row.id("id"), row.flag("is_fresh")), Sql.ids(ids))) {
+            for (var found : Sql.select(
+                    database,
+                    STORED,
+                    row -> Map.entry(row.id("id"), row.flag("is_fresh")),
+                    freshFor.toMillis(),
+                    Sql.ids(ids))) {
                 there.add(found.getKey());
                 (found.getValue() ? own : old).add(found.getKey());
             }

@@ -122,8 +122,8 @@ public final class Publisher {
 
     /** Collects the events that are published on the connection from now on. Returns empty if they already are. */
     public Optional<TransactionEvents> reportCommit(Connection connection) {
-        var transaction = new TransactionEvents(
-                schema.on(connection), relay, commits::relayIfCommitted, it -> reported.remove(connection, it));
+        var transaction =
+                new TransactionEvents(schema.on(connection), relay, commits, it -> reported.remove(connection, it));
         return reported.putIfAbsent(connection, transaction) == null ? Optional.of(transaction) : Optional.empty();
     }
 

@@ -46,7 +46,7 @@ public final class TransactionEvents implements AutoCloseable {
 
     private final Connection connection;
     private final Consumer<List<Message>> relay;
-    private final Consumer<List<Message>> relayIfStored;
+    private final CommitWatcher commits;
     private final Consumer<TransactionEvents> unregister;
     private final List<Message> messages = new ArrayList<>();
     private long bytes;
@@ -57,11 +57,11 @@ public final class TransactionEvents implements AutoCloseable {
     TransactionEvents(
             Connection connection,
             Consumer<List<Message>> relay,
-            Consumer<List<Message>> relayIfStored,
+            CommitWatcher commits,
             Consumer<TransactionEvents> unregister) {
         this.connection = connection;
         this.relay = relay;
-        this.relayIfStored = relayIfStored;
+        this.commits = commits;
         this.unregister = unregister;
     }
 
@@ -96,8 +96,12 @@ public final class TransactionEvents implements AutoCloseable {
     void relay() {
         if (!messages.isEmpty()) {
             FailPoint.AFTER_CALLERS_COMMIT.reached();
-            boolean isFresh = System.nanoTime() - firstAt < CommitWatcher.FRESH.toNanos();
-            (intact && checked && isFresh ? relay : relayIfStored).accept(messages);
+            boolean isFresh = System.nanoTime() - firstAt < commits.freshFor.toNanos();
+            if (intact && checked && isFresh) {
+                relay.accept(messages);
+            } else {
+                commits.relayIfCommitted(messages);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,10 @@ final class GapResolver {
         return failure;
     }
 
-    /** Returns true until a comparison shows that the queue lacks no event. */
-    boolean mayLack(String queue) {
-        Tally last = tally;
-        return last == null
-                || last.byQueue().containsKey(queue)
-                || last.undoneQueues().contains(queue);
+    /** Returns whether the queue lacks events, or empty before the first comparison. */
+    Optional<Boolean> lacks(String queue) {
+        return Optional.ofNullable(tally)
+                .map(it -> it.byQueue().containsKey(queue) || it.undoneQueues().contains(queue));
     }
 
     Duration untilNext() {

@@ -216,10 +216,11 @@ public final class GapWatch implements RestoreStatus {
     @Override
     public boolean lacksEvents(String queue) {
         OpenGap open = gap;
-        GapResolver current = resolver;
         return open != null
                 && (open.cause() == Cause.RESTORED || open.cause() == Cause.SHARED_QUEUE)
-                && (current == null || current.mayLack(queue));
+                && Optional.ofNullable(resolver)
+                        .flatMap(it -> it.lacks(queue))
+                        .orElse(open.state() != OpenGap.State.DELIVERED);
     }
 
     private void failed(Exception e, boolean hasLasted) {

@@ -59,6 +59,7 @@ final class RepeatPlanner {
     private final Function<Object, String> types;
     private final Instant start;
     private List<Next> upcoming = List.of();
+    private List<Pending> kept = List.of();
     private boolean starting = true;
 
     /** @param start when this instance started, by the database's clock */
@@ -87,7 +88,7 @@ final class RepeatPlanner {
                     && expected.stream().noneMatch(it -> it.name().equals(row.name()));
             if (isOfPeer && isFromOlderInstance(row, now)) {
                 plan.kept().add(row);
-            } else if (isObsolete(row, now)) {
+            } else if (isObsolete(row, now) || kept.contains(row)) {
                 plan.deletes().add(row);
             }
         }
@@ -120,6 +121,7 @@ final class RepeatPlanner {
     /** To be called when the changes of a plan are committed. */
     void committed(Plan plan) {
         upcoming = plan.upcoming();
+        kept = plan.kept();
         starting = false;
     }
 

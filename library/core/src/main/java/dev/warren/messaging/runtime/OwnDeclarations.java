@@ -24,6 +24,7 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
     private static final Logger log = LoggerFactory.getLogger(InstanceDeclarations.class);
 
     private final Participant service;
+    private final Set<String> aliasedTypes = ConcurrentHashMap.newKeySet();
     private final Set<Declared> reported = ConcurrentHashMap.newKeySet();
 
     OwnDeclarations(Participant service) {
@@ -52,6 +53,7 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
         aliases.forEach((alias, type) -> {
             if (service.consumes().contains(type)) {
                 all.add(new Declared(Kind.ALIAS, alias));
+                aliasedTypes.add(type);
             }
         });
         recovery.contract().privacy().erasedBy().ifPresent(it -> all.add(new Declared(Kind.ERASURE, "")));
@@ -83,6 +85,16 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
                                 it.type(),
                                 it.queue(),
                                 other.queue())));
+        peers.otherHandlers(Kind.HANDLER)
+                .filter(it -> !it.name().isEmpty() && peers.isRunning(it))
+                .filter(it ->
+                        (aliasedTypes.contains(it.type()) || service.routes().replacesExchange(it.type()))
+                                && reported.add(it))
+                .forEach(it -> log.warn(
+                        "Handler {} of another instance gets the plain messages of {} that this instance receives only while"
+                                + " it runs. Unless a release adds or removes it, give it its own queue",
+                        it.name(),
+                        it.type()));
         peers.otherHandlers(Kind.HANDLER)
                 .filter(it -> it.name().isEmpty()
                         && peers.isRunning(it)

@@ -56,16 +56,14 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
 
     public List<Declared> declarations() {
         return engine.programs().names().stream()
-                .map(it -> new Declared(Declared.Kind.SAGA, Programs.handlerName(it)))
+                .map(it -> new Declared(Declared.Kind.SAGA, it))
                 .toList();
     }
 
-    /** Earlier releases record a saga only as a handler. */
     private List<String> runningElsewhere(Peers peers) {
         return peers.running().stream()
-                .filter(it -> (it.kind() == Declared.Kind.SAGA || it.kind() == Declared.Kind.HANDLER)
-                        && Programs.isSaga(it.name()))
-                .map(it -> Programs.sagaOf(it.name()))
+                .filter(it -> it.kind() == Declared.Kind.SAGA)
+                .map(Declared::name)
                 .filter(it -> !engine.programs().names().contains(it)
                         && !check.abandoned().contains(it))
                 .toList();

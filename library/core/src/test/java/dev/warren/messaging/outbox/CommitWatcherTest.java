@@ -27,7 +27,7 @@ class CommitWatcherTest {
                     queries.add(Thread.currentThread());
                     throw new SQLException("the database is unavailable");
                 });
-        var watcher = new CommitWatcher(unavailable, messages -> {});
+        var watcher = new CommitWatcher(unavailable, messages -> {}, Duration.ofSeconds(5));
         for (int messages : List.of(1, 2)) {
             watcher.relayOnceCommitted(
                     new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0]));
@@ -47,7 +47,7 @@ class CommitWatcherTest {
                     testEnded.await();
                     throw new SQLException("the test has ended");
                 });
-        var watcher = new CommitWatcher(unresponsive, messages -> {});
+        var watcher = new CommitWatcher(unresponsive, messages -> {}, Duration.ofSeconds(5));
         watcher.relayIfCommitted(
                 List.of(new Message(UUID.randomUUID(), "exchange", "key", new BasicProperties(), new byte[0])));
         try {

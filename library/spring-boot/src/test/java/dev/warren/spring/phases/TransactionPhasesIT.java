@@ -266,7 +266,7 @@ class TransactionPhasesIT {
     }
 
     private static long outboxChecks() {
-        return RecordingDriver.count(DATABASE, "select id from outbox");
+        return RecordingDriver.count(DATABASE, "select id, said_at");
     }
 
     private static void inJdbcTransaction(Runnable action) {

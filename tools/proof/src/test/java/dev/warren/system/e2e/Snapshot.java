@@ -20,7 +20,7 @@ record Snapshot(Map<String, String> tables, long mails) {
 
     /** What changes by itself while nothing happens. */
     private static final Set<String> RESTLESS =
-            Set.of("publishing", "outbox", "warren_markers", "warren_subscriptions");
+            Set.of("publishing", "outbox", "warren_markers", "warren_instances", "warren_subscriptions");
 
     private static final String TABLES =
             "select table_name from information_schema.tables where table_schema = 'public' and table_type = 'BASE TABLE'";
