@@ -119,10 +119,6 @@ final class BrokerSetup implements AutoCloseable {
         channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
     }
 
-    boolean isConsumed(String queue) throws IOException {
-        return channel.consumerCount(queue) > 0;
-    }
-
     /** Names the service's queues in which messages wait. */
     List<String> backlog() throws IOException {
         var backlog = new ArrayList<String>();

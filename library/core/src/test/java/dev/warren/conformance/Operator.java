@@ -101,7 +101,10 @@ record Operator(FeatureSet features, ParcelSystem system) {
         }
         refreshPauses();
         if (features.has(DECIDER) && !system.consumers.running.isEmpty()) {
-            await("the decider stops consuming", () -> !system.broker.isConsumed(ParcelService.QUEUE));
+            int others = features.has(Feature.DIFFERENT_HANDLERS) ? 1 : 0;
+            await(
+                    "the decider stops consuming",
+                    () -> system.broker.channel.consumerCount(ParcelService.QUEUE) <= others);
         }
         // As documented, a paused decider still catches up.
         boolean ignoresPause = features.has(DECIDER) && features.has(CATCH_UP) && system.consumers.running.isEmpty();

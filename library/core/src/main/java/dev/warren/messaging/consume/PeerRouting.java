@@ -73,7 +73,7 @@ final class PeerRouting {
         return peers().otherHandlers(Kind.HANDLER)
                 .filter(it -> it.type().equals(type))
                 .filter(it -> recipient.name() == null
-                        ? !it.queue().startsWith(service.name() + ".queue.")
+                        ? !it.hasReservedQueues(service)
                         : it.name().equals(recipient.name()));
     }
 

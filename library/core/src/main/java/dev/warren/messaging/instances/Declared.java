@@ -1,5 +1,6 @@
 package dev.warren.messaging.instances;
 
+import dev.warren.messaging.Participant;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -32,6 +33,11 @@ public record Declared(Kind kind, String name, String type, String queue) {
 
     public boolean isSameHandler(Declared other) {
         return kind == other.kind && name.equals(other.name) && type.equals(other.type);
+    }
+
+    /** Such a handler gets only the messages of the existing queues that it names. */
+    public boolean hasReservedQueues(Participant service) {
+        return queue.startsWith(service.name() + ".queue.");
     }
 
     String text() {

@@ -67,6 +67,14 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
                 : reserved.returnQueue().equals(route.queue());
     }
 
+    private boolean getsCopies(Declared handler, Peers peers) {
+        return !handler.hasReservedQueues(service)
+                && (aliasedTypes.contains(handler.type())
+                        || service.routes().queues().stream()
+                                .anyMatch(it -> peers.isRunning(
+                                        new Declared(Kind.SOURCE, handler.name(), handler.type(), it))));
+    }
+
     @Override
     public void observe(Connection transaction, Peers peers) {
         peers.lacking(Kind.SOURCE)
@@ -87,9 +95,7 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
                                 other.queue())));
         peers.otherHandlers(Kind.HANDLER)
                 .filter(it -> !it.name().isEmpty() && peers.isRunning(it))
-                .filter(it ->
-                        (aliasedTypes.contains(it.type()) || service.routes().replacesExchange(it.type()))
-                                && reported.add(it))
+                .filter(it -> getsCopies(it, peers) && reported.add(it))
                 .forEach(it -> log.warn(
                         "Handler {} of another instance gets the plain messages of {} that this instance receives only while"
                                 + " it runs. Unless a release adds or removes it, give it its own queue",

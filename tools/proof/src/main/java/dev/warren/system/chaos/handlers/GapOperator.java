@@ -27,6 +27,7 @@ final class GapOperator implements Runnable {
     private final Alarms alarms;
     private final DataSource database;
     private int roundsWithGap;
+    private String cause = "";
 
     GapOperator(Warren warren, DataSource database, Alarms alarms) {
         this.database = database;
@@ -42,7 +43,9 @@ final class GapOperator implements Runnable {
             if (report == null && roundsWithGap > 0) {
                 roundsWithGap = 0;
                 alarms.end();
-            } else if (report != null && ++roundsWithGap == 1) {
+            } else if (report != null
+                    && (++roundsWithGap == 1 || !report.toString().startsWith(cause))) {
+                cause = report.toString().split(":", 2)[0];
                 alarms.raise(report.toString());
             } else if (report != null && roundsWithGap % ROUNDS_BETWEEN_LOOKS == 0) {
                 approve();

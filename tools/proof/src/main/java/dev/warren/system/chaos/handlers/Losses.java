@@ -180,7 +180,9 @@ final class Losses {
 
     private void judgeAlarms(String when) {
         List<String> raised = alarms.raised();
-        raised.subList(judgedAlarms, raised.size())
+        // After a fail-over, the deliveries that a frozen instance holds look missing. That is reported as a suspicion.
+        raised.subList(judgedAlarms, raised.size()).stream()
+                .filter(it -> !it.contains(" DATABASE_RESTARTED: "))
                 .forEach(it -> violations.add(new Violation(Violation.Kind.FALSE_ALARM, when + ", process " + it)));
         judgedAlarms = raised.size();
     }
