@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.deadletters.Filter;
 import dev.warren.messaging.recovery.Gap;
+import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.saga.SagaDefinition;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -85,6 +88,30 @@ class DifferentInstancesIT {
         workshop.start(assembly.get());
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("step 1", "step 2"));
+    }
+
+    @Test
+    void a_message_for_a_running_instance_is_passed_on_at_once_and_reported_if_it_keeps_missing_it() throws Exception {
+        workshop.start(workshop.service().on(Job.class, (job, it) -> store(it, job.name())))
+                .close();
+        workshop.execute("update warren_instances set is_stopped = false, seen_at = now() + interval '1 hour'");
+        Warren other = workshop.start(notes());
+        var factory = new ConnectionFactory();
+        factory.setUri(workshop.vhost.amqpUri());
+        try (var broker = factory.newConnection();
+                var channel = broker.createChannel()) {
+            String copies = channel.queueDeclare().getQueue();
+            channel.queueBind(copies, "workshop.own", "workshop.events");
+            workshop.publish(Workshop.jobs(30));
+
+            var copy = await().until(
+                            () -> channel.basicGet(copies, true),
+                            it -> it != null && !it.getProps().getHeaders().containsKey(FailedMessages.POSTPONED));
+            var late = Headers.with(copy.getProps(), FailedMessages.POSTPONED, 13);
+            channel.basicPublish("workshop.own", "workshop.events", late, copy.getBody());
+        }
+
+        await().until(() -> String.valueOf(other.health().get("instances")).contains("workshop.job.v1"));
     }
 
     @Test

@@ -76,7 +76,7 @@ public final class Deliveries {
         router.peers.shareWith(instances);
     }
 
-    /** Describes the messages that wait for a handler which no running instance has. */
+    /** Describes the messages that wait for the handler of another instance. */
     public Optional<String> waitingForInstance() {
         return router.peers.waiting();
     }

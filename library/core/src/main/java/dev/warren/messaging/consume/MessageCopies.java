@@ -109,15 +109,19 @@ final class MessageCopies {
         if (avoidedDelay.isPresent()) {
             storeDelayed(source.delivery(), toServiceQueue(message.properties(), message.body()), avoidedDelay.get());
         } else if (copy.delay().isZero()) {
-            context.relay().accept(outages.transact(source.delivery(), transaction -> {
-                context.outbox()
-                        .insert(transaction, List.of(message), context.machine().now());
-                return List.of(message);
-            }));
+            send(source.delivery(), message);
         } else {
             storeDelayed(source.delivery(), message, copy.delay());
         }
         return copy;
+    }
+
+    void send(Delivery delivery, Message copy) throws AbandonedException {
+        context.relay().accept(outages.transact(delivery, transaction -> {
+            context.outbox()
+                    .insert(transaction, List.of(copy), context.machine().now());
+            return List.of(copy);
+        }));
     }
 
     /** @param delay until the message returns; zero for a dead letter, which ends the wait */

@@ -15,8 +15,10 @@ import dev.warren.messaging.retry.UnknownTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +33,11 @@ final class PeerRouting {
     private static final Duration REPORT_LASTS = Duration.ofSeconds(30);
 
     private static final int POSTPONEMENTS_FOR_A_READING = 2;
+
+    /** Forty seconds. */
+    private static final int POSTPONEMENTS_UNTIL_REPORT = 13;
+
+    private static final int DELIVERIES_PER_POSTPONEMENT = 4;
 
     private final ProblemLog problems = new ProblemLog(log);
     private final Participant service;
@@ -109,12 +116,29 @@ final class PeerRouting {
 
     private boolean waitsFor(List<Declared> declared) {
         if (!declared.isEmpty() && declared.stream().noneMatch(this::mayBeRunning)) {
-            String what =
-                    (declared.getFirst().name() + " " + declared.getFirst().type()).strip();
-            lastWaits.put(what, System.nanoTime());
-            problems.occurred(what, describe(what));
+            report((declared.getFirst().name() + " " + declared.getFirst().type()).strip());
         }
         return !declared.isEmpty();
+    }
+
+    /**
+     * Returns whether a message goes back to its queue without a delay. The choice is random, because the broker serves
+     * its consumers in turn, so messages that return at fixed intervals can miss the same instance every time.
+     */
+    boolean passesOn(Recipient recipient, Delivery delivery) {
+        return handlers(recipient, UnknownTypes.typeOf(delivery)).anyMatch(this::mayBeRunning)
+                && ThreadLocalRandom.current().nextInt(DELIVERIES_PER_POSTPONEMENT) > 0;
+    }
+
+    void reportIfLate(Delivery delivery) {
+        if (FailedMessages.postponements(Headers.of(delivery.properties())) >= POSTPONEMENTS_UNTIL_REPORT) {
+            report(Objects.requireNonNullElse(UnknownTypes.typeOf(delivery), "plain messages"));
+        }
+    }
+
+    private void report(String what) {
+        lastWaits.put(what, System.nanoTime());
+        problems.occurred(what, describe(what));
     }
 
     private boolean mayBeRunning(Declared it) {
@@ -128,7 +152,8 @@ final class PeerRouting {
     }
 
     private static String describe(String what) {
-        return ("Messages wait for an instance that handles %s, and become dead letters after %s minutes. Start one. If the"
+        return ("Messages wait for an instance that handles %s. Start one, or check that it is not paused or stalled."
+                        + " They become dead letters if none runs for %s minutes. If the"
                         + " handler is removed, run this in Warren's schema: update %s set removed_before = now()")
                 .formatted(what, InstanceDeclarations.REMOVED_AFTER.toMinutes(), "warren_instances");
     }

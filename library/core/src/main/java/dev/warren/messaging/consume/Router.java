@@ -94,7 +94,7 @@ final class Router {
             event = messages.read(delivery.properties(), delivery.body());
         } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
             if (peers.mayRead(delivery)) {
-                settlement.postpone(source(queue, delivery), FOR_PEER, Optional.empty());
+                leaveToPeer(queue, delivery, Optional.empty());
             } else if (!isUnknown || !isPostponed(queue, delivery)) {
                 settlement.fail(source(queue, delivery), Outcome.Failed.thrown(e, Retries.DEFAULT));
             }
@@ -126,7 +126,7 @@ final class Router {
                 ? List.of()
                 : peers.sharing(delivery, event.type());
         if (elsewhere.stream().anyMatch(it -> it.name().isEmpty())) {
-            settlement.postpone(source(queue, delivery), FOR_PEER, Optional.empty());
+            leaveToPeer(queue, delivery, Optional.empty());
             return;
         }
         boolean isForPeers = !elsewhere.isEmpty()
@@ -226,14 +226,23 @@ final class Router {
     }
 
     private boolean isPostponed(String queue, Delivery delivery) {
-        var postponement = peers.mayHandle(recipient(queue, delivery), delivery)
-                ? Optional.of(FOR_PEER)
-                : unknownTypes.postponement(delivery);
-        postponement.ifPresent(it -> settlement.postpone(
-                source(queue, delivery),
-                it,
-                Optional.ofNullable(namedByQueue.get(queue)).flatMap(route -> route.returning(delivery))));
+        var returning = Optional.ofNullable(namedByQueue.get(queue)).flatMap(route -> route.returning(delivery));
+        if (peers.mayHandle(recipient(queue, delivery), delivery)) {
+            leaveToPeer(queue, delivery, returning);
+            return true;
+        }
+        var postponement = unknownTypes.postponement(delivery);
+        postponement.ifPresent(it -> settlement.postpone(source(queue, delivery), it, returning));
         return postponement.isPresent();
+    }
+
+    private void leaveToPeer(String queue, Delivery delivery, Optional<ReturningMessage> returning) {
+        if (queue.equals(service.queue()) && peers.passesOn(recipient(queue, delivery), delivery)) {
+            settlement.passOn(source(queue, delivery));
+        } else {
+            peers.reportIfLate(delivery);
+            settlement.postpone(source(queue, delivery), FOR_PEER, returning);
+        }
     }
 
     /** The queue of an earlier release may no longer be bound. */

@@ -4,6 +4,7 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.inbox.Recipient;
+import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Copy;
 import dev.warren.messaging.retry.FailedMessages.Failure;
 import dev.warren.messaging.tracing.Tracing;
@@ -129,6 +130,16 @@ final class Settlement {
 
     void postpone(Source source, Failure postponement, Optional<ReturningMessage> returning) {
         submit(source.delivery(), () -> store(source, postponement, null, returning));
+    }
+
+    /** Offers a delivery of the service's queue to the next consumer without a delay. */
+    void passOn(Source source) {
+        submit(source.delivery(), () -> {
+            copies.noteWaiting(source);
+            copies.send(source.delivery(), FailedMessages.passedOn(context.service(), source.delivery()));
+            acknowledgements.finish(source.delivery());
+            source.span().setAttribute(OUTCOME, "postponed").end();
+        });
     }
 
     /** Copies a delivery to the queues of other routes, and then passes it on here or acknowledges it. */

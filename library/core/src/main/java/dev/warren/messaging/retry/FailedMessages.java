@@ -204,6 +204,12 @@ public final class FailedMessages {
         return message(recipient.service(), queue, delivery, headers);
     }
 
+    /** Returns a copy for the end of the service's queue, which does not count as postponed. */
+    @ApiStatus.Internal
+    public static Message passedOn(Participant service, Delivery delivery) {
+        return message(service, service.queue(), delivery, copiedHeaders(delivery));
+    }
+
     private static Map<String, Object> copiedHeaders(Delivery delivery) {
         var headers = new HashMap<>(Headers.of(delivery.properties()));
         headers.keySet().removeIf(NOT_COPIED.asMatchPredicate());
