@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The instances of one service have different handlers. */
 @Tag("slow")
@@ -179,6 +181,32 @@ class DifferentInstancesIT {
         web.recovery().recover(gap.id(), "alice");
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsOnly("index lost", "export lost"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_redrive_of_a_past_event_waits_for_the_handler_that_caught_up(boolean otherCatchesUp) throws Exception {
+        try (Warren web = workshop.start(workshop.service())) {
+            workshop.publish(new Job("past"));
+            web.awaitIdle(Await.LIMIT);
+        }
+        Warren failing = workshop.start(workshop.service()
+                .catchesUp()
+                .handler(
+                        "index",
+                        Job.class,
+                        it -> it.transactional((job, transaction) -> {
+                            throw new NonRetryableException("not yet");
+                        })));
+        UUID letter = workshop.awaitDeadLetters(1).getFirst().id();
+        failing.close();
+        Warren other = workshop.start(otherCatchesUp ? worker("export").catchesUp() : worker("export"));
+
+        other.deadLetters().redrive(letter, false, "alice");
+        await().until(() -> String.valueOf(other.health().get("instances")).contains("index workshop.job.v1"));
+        workshop.start(worker("index").catchesUp());
+
+        await().untilAsserted(() -> assertThat(workshop.done()).contains("index past"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.events.PlainMessages;
+import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.instances.Declared;
 import dev.warren.messaging.instances.Declared.Kind;
@@ -60,7 +61,7 @@ final class PeerRouting {
     /** Returns whether a message for which this instance has no handler is to wait for another one. */
     boolean mayHandle(Recipient recipient, Delivery delivery) {
         String type = UnknownTypes.typeOf(delivery);
-        if (waitsFor(handlers(recipient, type).toList())) {
+        if (waitsFor(handlers(recipient, type, delivery).toList())) {
             return true;
         }
         // The instance that has sent this copy may have started after the last reading.
@@ -75,9 +76,13 @@ final class PeerRouting {
         return false;
     }
 
+    private Stream<Declared> handlers(Recipient recipient, @Nullable String type, Delivery delivery) {
+        return handlers(Replays.run(delivery.properties()).isPresent() ? Kind.CATCH_UP : Kind.HANDLER, recipient, type);
+    }
+
     /** A message that names no handler can go to any that has no reserved queue. */
-    Stream<Declared> handlers(Recipient recipient, @Nullable String type) {
-        return peers().otherHandlers(Kind.HANDLER)
+    Stream<Declared> handlers(Kind kind, Recipient recipient, @Nullable String type) {
+        return peers().otherHandlers(kind)
                 .filter(it -> it.type().equals(type))
                 .filter(it -> recipient.name() == null
                         ? !it.hasReservedQueues(service)
@@ -106,7 +111,7 @@ final class PeerRouting {
             return List.of();
         }
         String source = PlainMessages.sourceQueue(delivery.properties());
-        return handlers(new Recipient(service, null), type)
+        return handlers(new Recipient(service, null), type, delivery)
                 .filter(it ->
                         source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
                 // A stopped handler may be renamed, so that its copies would take effect twice after a rollback.
@@ -126,7 +131,7 @@ final class PeerRouting {
      * its consumers in turn, so messages that return at fixed intervals can miss the same instance every time.
      */
     boolean passesOn(Recipient recipient, Delivery delivery) {
-        return handlers(recipient, UnknownTypes.typeOf(delivery)).anyMatch(this::mayBeRunning)
+        return handlers(recipient, UnknownTypes.typeOf(delivery), delivery).anyMatch(this::mayBeRunning)
                 && ThreadLocalRandom.current().nextInt(DELIVERIES_PER_POSTPONEMENT) > 0;
     }
 

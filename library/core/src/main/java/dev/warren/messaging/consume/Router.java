@@ -79,7 +79,7 @@ final class Router {
     void route(String queue, Delivery delivered) {
         boolean isReplay = Replays.run(delivered.properties()).isPresent();
         if (isReplay && !service.catchesUp()) {
-            settlement.ignoreReplay(delivered);
+            declineReplay(queue, delivered);
             return;
         }
         Delivery delivery = messages.identified(delivered);
@@ -112,8 +112,8 @@ final class Router {
         var routes = routes(queue, delivery, event.type(), isReplay);
         if (routes.isEmpty()) {
             if (isReplay && !routes(event.type()).isEmpty()) {
-                // All handlers of the type have reserved queues.
-                settlement.ignoreReplay(delivery);
+                // The handlers of the type have reserved queues, or the message names another one.
+                declineReplay(queue, delivery);
             } else if (!isPostponed(queue, delivery)) {
                 String reason = noHandler(recipient(queue, delivery).label(), event.type());
                 settlement.fail(source(queue, delivery), new Outcome.Failed(reason, null, Retries.NONE, false));
@@ -236,6 +236,17 @@ final class Router {
         return postponement.isPresent();
     }
 
+    /** A retry or a redrive of a past event can reach any instance. */
+    private void declineReplay(String queue, Delivery delivery) {
+        boolean mayBeFromJournal =
+                service.catchesUp() && !delivery.envelope().getExchange().equals(service.ownExchange());
+        if (!mayBeFromJournal && peers.mayHandle(recipient(queue, delivery), delivery)) {
+            leaveToPeer(queue, delivery, Optional.empty());
+        } else {
+            settlement.ignoreReplay(delivery);
+        }
+    }
+
     private void leaveToPeer(String queue, Delivery delivery, Optional<ReturningMessage> returning) {
         if (queue.equals(service.queue()) && peers.passesOn(recipient(queue, delivery), delivery)) {
             settlement.passOn(source(queue, delivery));
@@ -267,7 +278,7 @@ final class Router {
     /** Returns whether only another instance has the handler of a dead letter. */
     boolean isForPeer(DeadLetter letter) {
         var recipient = Recipient.of(service, letter.handler());
-        return peers.handlers(recipient, letter.type())
+        return peers.handlers(Declared.Kind.HANDLER, recipient, letter.type())
                 .anyMatch(it -> recipient.name() != null || it.name().isEmpty());
     }
 

@@ -16,6 +16,8 @@ public record Declared(Kind kind, String name, String type, String queue) {
         SOURCE,
         /** A handler that Warren's exchange for the type feeds, so that the journal can recover it. */
         SUBSCRIBER,
+        /** A {@link #HANDLER} of an instance that catches up, and so accepts replayed events. */
+        CATCH_UP,
         /** A type of which the journal may not keep every message. */
         UNJOURNALLED,
         ALIAS,

@@ -38,6 +38,9 @@ final class OwnDeclarations implements InstanceDeclarations.Observer {
             for (Route route : deliveries.routes(type)) {
                 String name = Objects.requireNonNullElse(route.recipient().name(), "");
                 all.add(new Declared(Kind.HANDLER, name, type, route.queue()));
+                if (service.catchesUp()) {
+                    all.add(new Declared(Kind.CATCH_UP, name, type, route.queue()));
+                }
                 service.routes().sources().stream()
                         .filter(it -> it.type().equals(type) && feeds(it, route))
                         .forEach(it -> all.add(new Declared(Kind.SOURCE, name, type, it.queue())));
