@@ -26,6 +26,7 @@ final class RequestChecks<T> {
     private final SagaModel<T> model;
     final InstanceSteps<T> instance;
     final DataChecks json;
+    final Warnings<T> warnings;
     private final Set<String> accepted;
     private final Set<List<?>> checked = new HashSet<>();
 
@@ -35,6 +36,7 @@ final class RequestChecks<T> {
         this.instance = instance;
         this.json = json;
         this.accepted = accepted;
+        warnings = new Warnings<>(model, accepted);
     }
 
     /** Checks what a decision has sent. */
@@ -66,6 +68,7 @@ final class RequestChecks<T> {
                 T undone = model.type()
                         .cast(Objects.requireNonNullElse(now.snapshots().compensation(), data));
                 unanswered.forEach(other -> requireNoMissingValue(step, other, undone));
+                warnings.checkCompensation(step, undone, after, steps);
             }
             if (isSent) {
                 requireNotRepeated(step, steps.subList(0, steps.indexOf(step)), after, data);

@@ -55,7 +55,7 @@ final class SagaDeciders {
         return new SagaDecider<>(saga.model(), SagaDeciders::subject);
     }
 
-    private static @Nullable Object subject(Object event) {
+    static @Nullable Object subject(Object event) {
         Event annotation = event.getClass().getAnnotation(Event.class);
         return annotation == null || annotation.subject().isEmpty()
                 ? Subjects.first(event.getClass()).apply(event)

@@ -32,6 +32,7 @@ final class SagaSearch<T> {
             UnaryOperator<Decider<String, SagaState<T>, SagaInput, SagaCall>> mutation) {}
 
     private static final List<String> ASSUMPTIONS = List.of(
+            "Each compensation undoes its step: the search checks when it is sent, and not what it means.",
             "A participant that refuses has done nothing for that attempt.",
             "A participant acts once on the attempts of one command or call, which all have the same id.",
             "A participant that takes effect after its compensation, or before it was asked, does answer.",
@@ -128,6 +129,7 @@ final class SagaSearch<T> {
         updates.withoutEffect()
                 .forEach(event ->
                         limits.add("%s never changed the data with these samples.".formatted(event.getSimpleName())));
+        limits.addAll(requests.warnings.found());
         return new Verification(
                 found.name(), found.states(), found.transitions(), found.statesAtBound(), limits, found.assumptions());
     }

@@ -38,7 +38,8 @@ import org.apiguardian.api.API;
  * }
  *
  * <p>It checks that the saga can always end or be ended by an operator, that every step that took effect is kept or compensated, that no function
- * of the definition throws, and that the final event is published exactly once. For a hand-written decider, use
+ * of the definition throws, and that the final event is published exactly once. It does not check what a
+ * compensation means. For a hand-written decider, use
  * {@link DeciderVerifier}. Not thread-safe.
  *
  * @param <T> the saga's data
@@ -149,7 +150,8 @@ public final class SagaVerifier<T> {
 
     /**
      * Accepts what the verifier can only suspect about a step or loop: a compensation that lacks the values of a reply, a
-     * repeated command, an update that contradicts it, data that grows, or a loop without an end.
+     * repeated command, an update that contradicts it, data that grows, a loop without an end, or a
+     * {@linkplain Verification#warnings warning}.
      */
     public SagaVerifier<T> accept(String step) {
         accepted.add(step(step).name());

@@ -2,6 +2,7 @@ package dev.warren.simulation;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -12,7 +13,7 @@ import org.apiguardian.api.API;
  * @param states the number of distinct states of the saga and its participants
  * @param transitions the number of moves between them that were tried
  * @param statesAtBound in how many states a bound on faulty steps or deadlines excluded a move
- * @param bounds the limits of the search, as sentences
+ * @param bounds the limits of the search and its {@link #warnings}, as sentences
  * @param assumptions what the participants must guarantee for the result to hold
  * @since 0.1.0
  */
@@ -20,17 +21,28 @@ import org.apiguardian.api.API;
 public record Verification(
         String name, int states, long transitions, int statesAtBound, List<String> bounds, List<String> assumptions) {
 
+    static final String WARNING = "Warning: ";
+
     public Verification {
         bounds = List.copyOf(bounds);
         assumptions = List.copyOf(assumptions);
+    }
+
+    /** Returns the probable mistakes that do not break the protocol, such as a compensation that equals its request. */
+    public List<String> warnings() {
+        return bounds.stream().filter(it -> it.startsWith(WARNING)).toList();
     }
 
     /** Returns the report that the verifier prints. */
     @Override
     public String toString() {
         String cut = statesAtBound == 0 ? "" : " In %s states, a bound excluded a move.".formatted(statesAtBound);
+        var lines = new ArrayList<>(List.of(
+                "This covers the protocol and your invariants, and not what a request or a compensation means."));
+        lines.addAll(warnings());
+        lines.add(describe(bounds.stream().filter(it -> !it.startsWith(WARNING)).toList(), assumptions));
         return "%s is verified: no fault in %s states and %s transitions.%s%n%s"
-                .formatted(name, states, transitions, cut, describe(bounds, assumptions));
+                .formatted(name, states, transitions, cut, String.join(System.lineSeparator(), lines));
     }
 
     static String describe(List<String> bounds, List<String> assumptions) {
