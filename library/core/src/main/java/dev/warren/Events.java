@@ -6,6 +6,7 @@ import dev.warren.messaging.Privacy;
 import dev.warren.messaging.encoding.CheckedCodec;
 import dev.warren.messaging.encoding.ForeignMessage;
 import dev.warren.messaging.encoding.MessageBody;
+import dev.warren.saga.store.EventTypes;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -130,7 +131,22 @@ final class Events {
 
     private Object read(String name, byte[] body, @Nullable ForeignMessage foreign) {
         Class<?> type = definition(name).type();
-        Object event = deserialize(name, body, foreign, type);
+        return upcast(type, deserialize(name, body, foreign, type));
+    }
+
+    EventTypes forSagas() {
+        var names = new HashMap<Class<?>, String>();
+        var classes = new HashMap<String, Class<?>>();
+        var newer = new HashMap<Class<?>, Class<?>>();
+        byClass.forEach((type, event) -> names.put(type, event.name()));
+        aliases.forEach((alias, name) -> classes.put(alias, definition(name).type()));
+        byName.forEach((name, event) -> classes.put(name, event.type()));
+        upcasts.forEach((type, upcast) -> newer.put(type, upcast.to()));
+        return new EventTypes(names, classes, newer, event -> upcast(event.getClass(), event));
+    }
+
+    private Object upcast(Class<?> type, Object old) {
+        Object event = old;
         for (var upcast = upcasts.get(type); upcast != null; upcast = upcasts.get(upcast.to())) {
             event = Objects.requireNonNull(upcast.convert().apply(event), "An upcast returned null");
         }

@@ -53,7 +53,8 @@ final class SagaCatalog {
                                 event -> events.definition(event.getClass())
                                         .subject()
                                         .apply(event),
-                                effects)));
+                                effects,
+                                events.forSagas())));
     }
 
     void add(DeciderDefinition.Model<?, ?, ?> saga) {

@@ -1,6 +1,7 @@
 package dev.warren.saga;
 
 import java.time.Duration;
+import java.time.Instant;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Internal
 public interface Execution<T> {
+
+    /** Returns when the input was published, if it is a message that states this. Never later than now. */
+    default Instant occurredAt(Instant now) {
+        return now;
+    }
+
+    /** An update that has waited for the end of a sleep cannot be applied. Unless this throws, it waits for the next step. */
+    default void lateUpdateFailed(Object update, Throwable failure) {
+        throw new IllegalStateException(failure);
+    }
 
     /** Returns false if the call has to wait for a free place. */
     default boolean mayCall(String effect) {

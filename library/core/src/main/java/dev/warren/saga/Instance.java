@@ -20,6 +20,9 @@ final class Instance<T> {
     SagaStatus status;
     boolean ended;
 
+    /** When the input would have been applied if nothing had delayed it. */
+    Instant occurredAt;
+
     @Nullable
     String reason;
 
@@ -37,13 +40,19 @@ final class Instance<T> {
         this.key = key;
         this.now = now;
         this.execution = execution;
+        occurredAt = execution.occurredAt(now);
         before = state != null ? state : new SagaState<>(SagaStatus.NOT_STARTED, null, Map.of(), null, false, 0);
-        // Until the decision ends, a parked step does not keep the others from running.
-        status = before.status() == SagaStatus.PARKED && before.reason() == null ? SagaStatus.RUNNING : before.status();
+        status = before.status();
         data = before.data();
         reason = before.reason();
         ended = before.ended();
         steps = new HashMap<>(before.steps());
+        open();
+    }
+
+    /** Until the decision ends, a parked step does not keep the others from running. */
+    void open() {
+        status = status == SagaStatus.PARKED && reason == null ? SagaStatus.RUNNING : status;
         steps.remove(SagaState.END);
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -210,7 +211,15 @@ record Progress<T>(SagaModel<T> model, Instance<T> saga, Compensations<T> compen
             throw new IllegalArgumentException(
                     "Step %s must sleep until a time within 100 years, but it was %s".formatted(step.name(), time));
         }
-        return time.isBefore(saga.now) ? saga.now : time.truncatedTo(ChronoUnit.MILLIS);
+        // The end may be in the past, because it decides which of the waiting messages were in time.
+        Instant end = time.truncatedTo(ChronoUnit.MILLIS);
+        if (end.isAfter(saga.occurredAt)) {
+            return end;
+        }
+        Instant earlier = saga.get(step).due();
+        return earlier == null
+                ? saga.now
+                : Collections.max(List.of(end, Collections.min(List.of(earlier, saga.occurredAt))));
     }
 
     void complete(Step<T> step, Object result) {

@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link SagaDefinition}: maps each input to the {@link Transition} that it causes. */
@@ -159,6 +161,59 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.postpone(step, call)));
     }
 
+    /** Lets a call that a shutdown has interrupted wait for another process. */
+    @ApiStatus.Internal
+    public Decision<SagaState<T>, SagaCall> interrupted(
+            @Nullable SagaState<T> state, SagaCall call, Instant now, Execution<T> execution) {
+        var saga = new Instance<>(occurrences, call.key(), state, now, execution);
+        return change(saga, transition -> ifCurrent(saga, call.step(), step -> transition.interrupted(step, call)));
+    }
+
+    /**
+     * Decides about a message, so that no update or cancellation overtakes the end of a sleep.
+     *
+     * @param isOrdered whether it follows the updates that have arrived, whatever time it states
+     * @return empty if the message has to arrive again after the sleep
+     */
+    @ApiStatus.Internal
+    public Optional<Decision<SagaState<T>, SagaCall>> decideInTimeOrder(
+            @Nullable SagaState<T> state, SagaInput message, boolean isOrdered, Instant now, Execution<T> execution) {
+        Object event = message instanceof Received it
+                ? it.event()
+                : message instanceof SagaInput.StartedBy it ? it.event() : null;
+        if (message instanceof Cancel || (event != null && model.updates().containsKey(event.getClass()))) {
+            var saga = new Instance<>(occurrences, message.key(), state, now, execution);
+            var late = new LateUpdates<>(saga);
+            Instant time = isOrdered ? late.notBeforeKept(saga.occurredAt) : saga.occurredAt;
+            String sleep = late.sleepBefore(time);
+            if (sleep != null) {
+                return Optional.ofNullable(event)
+                        .map(it -> change(saga, transition -> late.keep(it, time)))
+                        .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
+                                && canWake(kept.state(), new TimedOut(message.key(), sleep), now, execution));
+            }
+        }
+        return Optional.of(decide(state, message, now, execution));
+    }
+
+    /** An update that will fail is not kept, because only a message can be retried or become a dead letter. */
+    private boolean canWake(SagaState<T> state, TimedOut end, Instant now, Execution<T> real) {
+        var trial = new Execution<T>() {
+            @Override
+            public T copy(T data) {
+                return real.copy(data);
+            }
+        };
+        var copy = new SagaState<>(
+                state.status(),
+                real.copy(Objects.requireNonNull(state.data())),
+                state.steps(),
+                state.reason(),
+                state.ended(),
+                state.sequence());
+        return Requests.orNull(() -> decide(copy, end, now, trial)) != null;
+    }
+
     private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {
         var transition = Transition.of(model, saga);
         try {
@@ -167,6 +222,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             return Decision.reject("Saga %s %s".formatted(model.name(), e.getMessage()));
         }
         transition.progress().advance();
+        new LateUpdates<>(saga).apply(transition);
         return saga.decision();
     }
 

@@ -59,6 +59,11 @@ public final class StepNames {
         return String.format(Locale.ROOT, "(update %03d %s)", number, event.getSimpleName());
     }
 
+    /** Returns the name of the same early update after its class has changed. */
+    public static String withEvent(String earlyUpdate, Class<?> event) {
+        return earlyUpdate.substring(0, earlyUpdate.lastIndexOf(' ') + 1) + event.getSimpleName() + ")";
+    }
+
     /** Returns the simple name of the event's class, or null if the name is not that of an early update. */
     public static @Nullable String eventOfEarlyUpdate(String name) {
         if (!name.startsWith("(")) {

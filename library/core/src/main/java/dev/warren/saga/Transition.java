@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** The rules of every saga: how one input changes an {@link Instance}. {@link Progress} then finds what follows. */
 record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress, Compensations<T> compensations) {
 
+    /** The text is stored. */
+    private static final String INTERRUPTED = "the first call was interrupted by a shutdown";
+
     /** The input makes no sense in the instance's state. */
     static final class RejectedException extends Exception {
         RejectedException(String reason) {
@@ -142,6 +145,15 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         }
     }
 
+    /** Like {@link #postpone}. A first attempt is marked, so that it does not use up a retry. */
+    void interrupted(Step<T> step, SagaCall call) {
+        StepState state = saga.get(step);
+        if (isAwaited(call, state) && state.status() == RUNNING && call.attempt() == 1) {
+            saga.set(step, state.withProblem(INTERRUPTED));
+        }
+        postpone(step, call);
+    }
+
     private static boolean isAwaited(SagaCall call, StepState state) {
         int attempt = state.status() == RUNNING ? state.attempts() : state.compensations();
         return state.sent() && call.round() == state.round() && call.attempt() == attempt;
@@ -157,6 +169,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
             return;
         }
         if (step.flow().wakes() != null) {
+            saga.occurredAt = state.due().isBefore(saga.now) ? state.due() : saga.now;
             saga.set(step, COMPLETED);
         } else if (!state.sent()) {
             sendAgain(step);
@@ -169,7 +182,8 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
 
     private void retryOrGiveUp(Step<T> step, String reason, boolean isTimeout) {
         StepState state = saga.get(step);
-        Optional<Duration> delay = step.retries().delayAfter(state.attempts());
+        Optional<Duration> delay = step.retries()
+                .delayAfter(Math.max(1, state.attempts() - (INTERRUPTED.equals(state.problem()) ? 1 : 0)));
         if (saga.isCommitted() && !mayContinue(step, isTimeout)) {
             saga.set(
                     step,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** When an update is applied. One that arrives before the start or before its step is stored as a pending step. */
 record Updates<T>(SagaModel<T> model, Instance<T> saga) {
 
-    private static final int MOST_KEPT = 100;
+    static final int MOST_KEPT = 100;
     private static final String ADVICE = ". Discard the event or cancel the instance. To ignore or allow such events,"
             + " name the steps in which they apply in updatesOn(…)";
 
@@ -66,13 +66,17 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     }
 
     private void keep(Object event) throws RejectedException {
-        var events = new ArrayList<>(kept().stream().map(this::event).toList());
-        if (events.size() >= MOST_KEPT) {
+        if (kept().size() >= MOST_KEPT) {
             throw new RejectedException((saga.status == SagaStatus.NOT_STARTED
                             ? "has not started, and keeps at most %s updates until then"
                             : "has not reached the step of this update, and keeps at most %s updates until then")
                     .formatted(MOST_KEPT));
         }
+        append(event);
+    }
+
+    void append(Object event) {
+        var events = new ArrayList<>(kept().stream().map(this::event).toList());
         events.add(event);
         // Numbered again, because those that were applied leave gaps.
         kept().forEach(saga::forget);
@@ -153,7 +157,10 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     }
 
     private List<String> kept() {
-        return model.updates().isEmpty() ? List.of() : saga.names(it -> StepNames.eventOfEarlyUpdate(it) != null);
+        return model.updates().isEmpty()
+                ? List.of()
+                : saga.names(it ->
+                        StepNames.eventOfEarlyUpdate(it) != null && saga.get(it).problem() == null);
     }
 
     private Object event(String kept) {

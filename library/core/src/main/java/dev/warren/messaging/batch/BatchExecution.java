@@ -199,7 +199,8 @@ final class BatchExecution<I, S> {
     }
 
     private int room(List<Arrival<I, S>> batch) {
-        return watch.deadlinesRun() ? batchSize - batch.size() : 0;
+        boolean onlyCalls = deadlines.limitToCalls(watch.isBrokerDown());
+        return onlyCalls || watch.deadlinesRun() ? batchSize - batch.size() : 0;
     }
 
     private void pauseForOutage(Throwable cause) throws InterruptedException {

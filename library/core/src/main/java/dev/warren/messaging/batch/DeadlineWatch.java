@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class DeadlineWatch<S, I> {
     private final PollSchedule polls = new PollSchedule();
     private boolean publishing;
     private boolean outageCounted;
+    private @Nullable Long unavailableSince;
     private @Nullable Instant failedAt;
     private boolean isPauseUncounted;
     private volatile boolean deadlinesExpected = true;
@@ -90,6 +92,11 @@ final class DeadlineWatch<S, I> {
     /** Deadlines may expire only while messages go out, and only after they were extended by the time they did not. */
     boolean deadlinesRun() {
         return outgoing.isPublishing() && outageCounted;
+    }
+
+    /** False during the first seconds of a start, after which messages may be waiting in the queues. */
+    boolean isBrokerDown() {
+        return unavailableSince != null && System.nanoTime() - unavailableSince > SHORTEST_OUTAGE.toNanos();
     }
 
     /** A pause counts as an outage: no deadline expires, and all are extended afterwards. From any thread. */
@@ -165,6 +172,8 @@ final class DeadlineWatch<S, I> {
         isPauseUncounted |= isPaused;
         publishing = !isPaused && outgoing.isPublishing();
         outageCounted &= publishing;
+        unavailableSince =
+                publishing || isPaused ? null : Objects.requireNonNullElseGet(unavailableSince, System::nanoTime);
         if (publishing && !wasPublishing) {
             polls.hurry();
         }

@@ -34,6 +34,7 @@ final class Deadlines<I, S> {
     private boolean hasBarrierMoved;
     private boolean isIntervalOver;
     private boolean areDeliveriesHeldBack;
+    private boolean onlyCalls;
 
     Deadlines(States<?, S, I> states, Duration interval, Tracing tracing) {
         this.states = states;
@@ -74,6 +75,12 @@ final class Deadlines<I, S> {
         areDeliveriesHeldBack = areHeldBack;
     }
 
+    /** Returns whether {@link #find} now leaves out everything that needs the broker. */
+    boolean limitToCalls(boolean isBrokerDown) {
+        onlyCalls = isBrokerDown && states instanceof RoutedDeadlines;
+        return onlyCalls;
+    }
+
     List<Arrival<I, S>> find(Connection connection, Instant now, int limit) throws SQLException {
         // A time beyond that is from before the clock was set back.
         Instant latest = now.plus(PASSED_OVER.multipliedBy(2));
@@ -91,6 +98,9 @@ final class Deadlines<I, S> {
 
     @SuppressWarnings("unchecked") // the inputs of the same states
     private List<I> due(Connection connection, Instant now, int limit) throws SQLException {
+        if (onlyCalls) {
+            return ((RoutedDeadlines<I>) states).dueWithoutBroker(connection, now, limit);
+        }
         if (barrier == null || (areDeliveriesHeldBack && !(states instanceof RoutedDeadlines))) {
             return states.due(connection, now, limit);
         }

@@ -22,4 +22,7 @@ public interface RoutedDeadlines<I> {
      */
     Found<I> due(Connection connection, Instant now, int limit, Function<String, Instant> handledUntil)
             throws SQLException;
+
+    /** Returns the inputs that start or retry a call, and so need not wait for the end of a broker outage. */
+    List<I> dueWithoutBroker(Connection connection, Instant now, int limit) throws SQLException;
 }

@@ -25,7 +25,7 @@ public record ReturningMessage(
 
     private static final String STORE = """
             insert into /*warren.*/warren_returning_messages values (?, ?, ?, ?)
-            on conflict (inbox_id) do update set returns_at = excluded.returns_at""";
+            on conflict (inbox_id) do update set published_at = excluded.published_at, returns_at = excluded.returns_at""";
 
     /** Returns the end of a query for the messages that still wait. Both arguments are SQL expressions. */
     public static String inScope(String scope, String handledUntil) {

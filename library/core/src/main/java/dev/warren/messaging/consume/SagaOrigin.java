@@ -1,6 +1,7 @@
 package dev.warren.messaging.consume;
 
 import dev.warren.messaging.broker.Headers;
+import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.retry.FailedMessages;
 import java.time.Instant;
 import java.util.UUID;
@@ -8,22 +9,35 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that starts a saga instance, directly or through a handler.
+ * The message from which a saga gets an input, directly or through a handler.
  *
  * @param inboxId differs for each recipient of the message
  * @param mayBeRepeated whether the message may have started an instance that a restore has undone
+ * @param answers the value of {@link #ANSWERS}
  */
 @ApiStatus.Internal
-public record SagaOrigin(UUID inboxId, @Nullable Instant publishedAt, boolean mayBeRepeated) {
+public record SagaOrigin(
+        UUID messageId,
+        UUID inboxId,
+        @Nullable Instant publishedAt,
+        boolean mayBeRepeated,
+        boolean isOrdered,
+        @Nullable String answers) {
 
     /** The header of a message that was delivered from the journal because it was missing. */
     public static final String RECOVERED = "warren-recovered";
 
+    /** The header in which a saga's final event names the command that started its instance. */
+    public static final String ANSWERS = "warren-answers";
+
     public static SagaOrigin of(IncomingEvent event) {
         var headers = Headers.of(event.delivery().properties());
         return new SagaOrigin(
+                event.event().id(),
                 event.inboxId(),
                 event.event().at(),
-                headers.containsKey(RECOVERED) || headers.containsKey(FailedMessages.REDRIVEN));
+                headers.containsKey(RECOVERED) || headers.containsKey(FailedMessages.REDRIVEN),
+                Predecessors.areNamed(event.delivery().properties()),
+                Headers.text(headers.get(ANSWERS)));
     }
 }

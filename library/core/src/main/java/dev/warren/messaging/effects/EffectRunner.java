@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.Timer;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -233,7 +234,13 @@ public final class EffectRunner<I, F> {
         }
         threads.shutdown();
         if (!threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            List<Runnable> returns = effects instanceof QueuedEffects<I, F> own ? own.abort() : List.of();
             threads.shutdownNow();
+            if (!returns.isEmpty()) {
+                // Another process repeats or compensates them at once, so they get a moment to end.
+                var unused = threads.awaitTermination(1, TimeUnit.SECONDS);
+                returns.forEach(Runnable::run);
+            }
         }
     }
 }

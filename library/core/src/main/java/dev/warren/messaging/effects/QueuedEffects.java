@@ -1,6 +1,7 @@
 package dev.warren.messaging.effects;
 
 import dev.warren.messaging.Effects;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
@@ -22,4 +23,7 @@ public interface QueuedEffects<I, F> extends Effects<I, F> {
 
     /** Starts no further effect. */
     void stop();
+
+    /** To be called before the running effects are interrupted. Returns the tasks that give them back to the decider. */
+    List<Runnable> abort();
 }

@@ -73,6 +73,7 @@ public record RetentionSettings(
                 AgedRows.deleted("/*warren.*/dead_letter_audit", "at", audit),
                 AgedRows.deleted("/*warren.*/redrives", "updated_at", "status <> 'RUNNING'", audit),
                 AgedRows.deleted("/*warren.*/warren_sagas", "expires_at", Duration.ZERO),
+                AgedRows.deleted("/*warren.*/warren_saga_commands", "expires_at", Duration.ZERO),
                 AgedRows.deleted("/*warren.*/warren_consumers", "seen_at", DAY),
                 AgedRows.deleted("/*warren.*/warren_returning_messages", "returns_at", NOT_HELD, DAY),
                 AgedRows.deleted("/*warren.*/warren_saga_audit", "at", audit),

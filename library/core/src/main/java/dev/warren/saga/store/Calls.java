@@ -49,7 +49,9 @@ public final class Calls {
     private final AtomicBoolean isWatching = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("saga-call-timer").factory());
+    private final Set<Runnable> returns = ConcurrentHashMap.newKeySet();
     private final int concurrency;
+    private volatile boolean isAborted;
 
     /** @param concurrency how many calls of each effect may run at a time */
     public Calls(int concurrency) {
@@ -90,6 +92,27 @@ public final class Calls {
 
     public void stop() {
         queues.values().forEach(CallQueue::stop);
+    }
+
+    /** @param giveBack is among the results of {@link #abort} while the call runs */
+    void run(Runnable call, Runnable giveBack) {
+        returns.add(giveBack);
+        try {
+            call.run();
+        } finally {
+            returns.remove(giveBack);
+        }
+    }
+
+    /** Returns the tasks that give the running calls back. From now on, their failures are not to be reported. */
+    List<Runnable> abort() {
+        var all = List.copyOf(returns);
+        isAborted = true;
+        return all;
+    }
+
+    boolean isAborted() {
+        return isAborted;
     }
 
     /** Makes a call on this thread, and interrupts it at its timeout. */

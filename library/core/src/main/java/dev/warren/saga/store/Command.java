@@ -27,6 +27,6 @@ public sealed interface Command {
         }
     }
 
-    /** A program has declined to perform an effect, because it was too late for it. */
+    /** An effect has no result, because it was too late for it or the process is stopping. */
     record SagaCallSkipped(SagaKey key) implements Command {}
 }

@@ -115,23 +115,26 @@ record DataFormat<T>(JsonCodec codec, Class<T> type, NavigableMap<Integer, Consu
 
     /** Mappers ignore unknown fields, so a renamed field would be read without an error and lose its value. */
     void requireNoLoss(String json, int version) {
-        String migrated = migrate(json, version);
-        String rewritten = toJson(read(migrated, type));
-        if (!rewritten.equals(migrated)) {
-            requireNoLoss(parse(migrated), parse(rewritten));
+        requireNoLoss(migrate(json, version), type, ADVICE);
+    }
+
+    void requireNoLoss(String json, Class<?> as, String advice) {
+        String rewritten = toJson(read(json, as));
+        if (!rewritten.equals(json)) {
+            requireNoLoss(parse(json), parse(rewritten), as, advice);
         }
     }
 
-    private void requireNoLoss(JsonNode stored, JsonNode rewritten) {
+    private static void requireNoLoss(JsonNode stored, JsonNode rewritten, Class<?> as, String advice) {
         for (int i = 0; stored.isArray() && i < Math.min(stored.size(), rewritten.size()); i++) {
-            requireNoLoss(stored.get(i), rewritten.get(i));
+            requireNoLoss(stored.get(i), rewritten.get(i), as, advice);
         }
         for (var field : stored.properties()) {
             if (rewritten.has(field.getKey())) {
-                requireNoLoss(field.getValue(), rewritten.get(field.getKey()));
+                requireNoLoss(field.getValue(), rewritten.get(field.getKey()), as, advice);
             } else if (!field.getValue().isNull()) {
                 throw new UnreadableStateException("has the field \"%s\", which %s no longer has. %s"
-                        .formatted(field.getKey(), type.getName(), ADVICE));
+                        .formatted(field.getKey(), as.getName(), advice));
             }
         }
     }

@@ -51,6 +51,11 @@ final class DueSagas {
             order by since, random() limit 1""";
 
     private static final String EXPIRED = DUE.formatted("");
+    private static final String NO_DEADLINES = DUE.formatted("and false");
+
+    private static final String RETRIES = """
+        select saga, key from /*warren.*/warren_saga_calls
+        where effect = ? and since <= ? and saga = any(?) and definition <> all(?) order by since limit ?""";
 
     /** The second scope is {@link SagaKey#scope}. */
     private static final String UNHINDERED = DUE.formatted("""
@@ -93,6 +98,21 @@ final class DueSagas {
         return find(connection, EXPIRED, time, limit, handler -> time);
     }
 
+    /** See {@link RoutedDeadlines#dueWithoutBroker}. */
+    List<Command> findCalls(Connection connection, Instant now, int limit) throws SQLException {
+        var calls = new ArrayList<>(find(connection, NO_DEADLINES, now, limit, handler -> now));
+        calls.addAll(Sql.select(
+                connection,
+                RETRIES,
+                row -> new Command.SagaCommand(SagaRows.key(row), new StepsInput.RetryDue()),
+                QueuedCalls.RETRY,
+                now,
+                sagas,
+                ofNewerReleases(),
+                limit - calls.size()));
+        return calls;
+    }
+
     /** See {@link RoutedDeadlines#due}. */
     RoutedDeadlines.Found<Command> findUnhindered(
             Connection connection, Instant now, int limit, Function<String, Instant> handledUntil) throws SQLException {
@@ -111,6 +131,7 @@ final class DueSagas {
             nextHousekeeping = System.nanoTime() + HOUSEKEEPING.toNanos();
             services.definitions().heartbeat(connection);
             effects.addAll(Sql.select(connection, QUEUED_EFFECTS, row -> row.text("effect")));
+            effects.remove(QueuedCalls.RETRY);
         }
         int least = time.isAfter(engine.clock().instant()) ? 1 : 0;
         var room = new TreeMap<String, Integer>();
@@ -131,7 +152,7 @@ final class DueSagas {
                 new Sql.Values("int4", room.values().toArray()),
                 time,
                 sagas,
-                new Sql.Values("text", services.definitions().runningElsewhere().toArray()),
+                ofNewerReleases(),
                 limit);
         room.forEach((effect, left) -> {
             if (left > 0 && due.size() < limit) {
@@ -139,6 +160,11 @@ final class DueSagas {
             }
         });
         return probing.isEmpty() ? due : withProbes(connection, due, probing, time);
+    }
+
+    private Sql.Values ofNewerReleases() {
+        return new Sql.Values(
+                "text", engine.services().definitions().runningElsewhere().toArray());
     }
 
     private boolean isOpen(String effect) {
@@ -161,12 +187,7 @@ final class DueSagas {
                         effect,
                         time,
                         sagas,
-                        new Sql.Values(
-                                "text",
-                                engine.services()
-                                        .definitions()
-                                        .runningElsewhere()
-                                        .toArray())));
+                        ofNewerReleases()));
             }
         }
         return chosen;

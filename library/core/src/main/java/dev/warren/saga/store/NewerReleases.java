@@ -54,8 +54,19 @@ record NewerReleases(Programs programs, SagaServices services) {
         }
     }
 
-    /** An instance that has not started holds only early replies. */
-    private static boolean mayChange(StoredSaga saga, KnownDefinitions.Other writer) {
-        return saga.status() != SagaStatus.NOT_STARTED || !writer.unknownSteps().isEmpty();
+    /** An instance that has not started holds only early replies and updates. */
+    private boolean mayChange(StoredSaga saga, KnownDefinitions.Other writer) {
+        var program = programs.steps(saga.key().saga());
+        if (program == null
+                || saga.status() != SagaStatus.NOT_STARTED
+                || !writer.unknownSteps().isEmpty()) {
+            return true;
+        }
+        try {
+            program.keptEvents.requireNoLoss(saga.details().progress());
+            return false;
+        } catch (UnreadableStateException losesAnEvent) {
+            return true;
+        }
     }
 }

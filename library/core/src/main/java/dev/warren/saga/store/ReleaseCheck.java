@@ -8,6 +8,7 @@ import dev.warren.saga.SagaState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,8 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apiguardian.api.API;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks that this release can continue every active instance in the database.
@@ -25,6 +27,8 @@ import org.apiguardian.api.API;
  */
 @API(status = INTERNAL)
 public record ReleaseCheck(Programs programs, Set<String> abandoned) {
+
+    private static final Logger log = LoggerFactory.getLogger(ReleaseCheck.class);
 
     private static final int ROWS_AT_ONCE = 500;
     private static final int MOST_PROBLEMS = 20;
@@ -119,12 +123,14 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
         }
         var definitions = new KnownDefinitions(programs.definitions());
         var formerSteps = new HashMap<String, List<String>>();
+        var formerLinks = new HashMap<String, List<StepLinks.Link>>();
         if (exists(transaction, "warren_saga_definitions")) {
+            formerLinks.putAll(StepLinks.readAll(transaction));
             formerSteps.putAll(KnownDefinitions.allSteps(transaction));
             definitions.read(transaction);
         }
-        var counts = new TreeMap<Map.Entry<String, String>, Long>(
-                Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
+        var warnings = new ReleaseWarnings(programs, formerLinks);
+        var counts = new HashMap<Map.Entry<String, String>, Long>();
         var read = new HashMap<Group, Integer>();
         try (var statement = transaction.prepareStatement(select)) {
             statement.setArray(1, transaction.createArrayOf("text", abandoned.toArray()));
@@ -138,24 +144,38 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
                                     transaction,
                                     SagaRows.RELEASED,
                                     row,
-                                    it -> problem(it, definitions, formerSteps, steps, isStarting))
+                                    it -> problem(it, definitions, formerSteps, steps, warnings, isStarting))
                             .flatMap(it -> it)
                             .ifPresent(it -> counts.merge(Map.entry(saga, it), 1L, Long::sum));
                 }
             }
         }
-        List<String> problems = counts.entrySet().stream()
+        var problems = new ArrayList<>(describe(counts, "active instance"));
+        if (isStarting) {
+            warnings.found().forEach(it -> log.warn("Correct this release, unless the change is intended. {}", it));
+        } else {
+            warnings.checkNotStarted(transaction);
+            problems.addAll(warnings.found());
+        }
+        return new Result(
+                List.copyOf(problems),
+                select.equals(ACTIVE) || read.values().stream().allMatch(it -> it < 2 * SAMPLED));
+    }
+
+    /** @param counts the numbers of instances, by saga and problem */
+    static List<String> describe(Map<Map.Entry<String, String>, Long> counts, String noun) {
+        return counts.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(
+                        Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue())))
                 .limit(MOST_PROBLEMS)
-                .map(it -> "Saga %s has %s which %s"
+                .map(it -> "Saga %s has %s %s%s which %s"
                         .formatted(
                                 it.getKey().getKey(),
-                                it.getValue() == 1
-                                        ? "1 active instance,"
-                                        : it.getValue() + " active instances, each of",
+                                it.getValue(),
+                                noun,
+                                it.getValue() == 1 ? "," : "s, each of",
                                 it.getKey().getValue()))
                 .toList();
-        return new Result(
-                problems, select.equals(ACTIVE) || read.values().stream().allMatch(it -> it < 2 * SAMPLED));
     }
 
     private Optional<String> problem(
@@ -163,6 +183,7 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             KnownDefinitions definitions,
             Map<String, List<String>> formerSteps,
             Map<Group, Set<String>> steps,
+            ReleaseWarnings warnings,
             boolean isStarting)
             throws SQLException {
         String saga = row.text("saga");
@@ -191,6 +212,9 @@ public record ReleaseCheck(Programs programs, Set<String> abandoned) {
             steps.computeIfAbsent(new Group(saga, row.text("status"), row.text("step")), group -> new HashSet<>())
                     .add(Objects.requireNonNullElse(program.step(state), ""));
             program.requireNoLoss(columns);
+            if (stepsProgram != null && state instanceof SagaState<?> it) {
+                warnings.checkActive(SagaRows.key(row), columns.progress(), it);
+            }
             return Optional.empty();
         } catch (UnreadableStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -34,11 +34,12 @@ final class ReminderFormat {
                 .toList();
     }
 
-    static void write(JsonGenerator json, Step<?> step) throws IOException {
-        for (Reminder reminder : of(step)) {
+    static void write(JsonGenerator json, Step<?> step, EventTypes types) throws IOException {
+        for (var reminder : step.flow().reminders()) {
             json.writeStartObject();
-            json.writeStringField("event", reminder.event());
-            json.writeNumberField("after", reminder.millis());
+            json.writeStringField("event", reminder.type().getSimpleName());
+            json.writeStringField("name", types.name(reminder.type()));
+            json.writeNumberField("after", reminder.after().toMillis());
             json.writeEndObject();
         }
     }
@@ -48,10 +49,11 @@ final class ReminderFormat {
      *
      * @param written what {@link #write} has stored
      */
-    static Map<String, StepState> relocate(Step<?> step, JsonNode written, Map<String, StepState> pending) {
+    static Map<String, StepState> relocate(
+            Step<?> step, JsonNode written, Map<String, StepState> pending, EventTypes types) {
         var former = new ArrayList<Reminder>();
         written.forEach(it -> former.add(
-                new Reminder(it.path("event").asText(), it.path("after").asLong())));
+                new Reminder(currentClass(step, it, types), it.path("after").asLong())));
         List<Reminder> current = of(step);
         if (former.equals(current)) {
             return pending;
@@ -70,6 +72,15 @@ final class ReminderFormat {
             }
         });
         return moved;
+    }
+
+    private static String currentClass(Step<?> step, JsonNode written, EventTypes types) {
+        String name = EventTypes.withoutVersion(written.path("name").asText());
+        return step.flow().reminders().stream()
+                .filter(it -> EventTypes.withoutVersion(types.name(it.type())).equals(name))
+                .map(it -> it.type().getSimpleName())
+                .findFirst()
+                .orElse(written.path("event").asText());
     }
 
     /** Returns the current position of each former reminder, or -1. */

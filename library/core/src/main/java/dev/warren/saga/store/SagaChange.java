@@ -62,7 +62,7 @@ final class SagaChange {
                         before,
                         effect -> withEffects
                                 && engine.services().calls().of(effect).admits());
-        boolean isDequeued = input instanceof StepsInput.FreePlace;
+        boolean isDequeued = input instanceof StepsInput.FreePlace || input instanceof StepsInput.RetryDue;
         return switch (decide(run, input, withEffects)) {
             case Decision.Ignored<Object, Object> it ->
                 isDequeued && before != null
@@ -148,6 +148,7 @@ final class SagaChange {
         var stamp = new InstanceStamp(
                 run == null ? earlier.stamp().id() : run.id,
                 run == null ? earlier.stamp().callId() : run.callId,
+                run == null ? earlier.stamp().startedBy() : run.startedBy,
                 engine.services().definitions().fingerprint(key.saga()),
                 run == null ? earlier.stamp().headers() : run.headers);
         return new RowDetails(

@@ -16,6 +16,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaModel;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -64,6 +65,15 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     @Override
     public Command toInput(Object event, long sequence) {
         var routed = (SagaEvent) event;
+        Command command = convert(routed, sequence);
+        return routed.origin() != null
+                        && programs.steps(command.key().saga()) != null
+                        && command instanceof Command.SagaCommand it
+                ? new Command.SagaCommand(it.key(), new StepsInput.Delivered(it.input(), routed.origin()))
+                : command;
+    }
+
+    private Command convert(SagaEvent routed, long sequence) {
         String saga = Programs.sagaOf(routed.handler());
         Object input = programs.get(saga).decider().toInput(routed.event(), sequence);
         if (routed.intercepted() != null) {
@@ -159,7 +169,8 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     public Command perform(SagaEffect effect) {
         SagaKey key = effect.key();
         if (effect.effect() instanceof SagaCall call && programs.steps(key.saga()) != null) {
-            return new Command.SagaCommand(key, new StepCalls(programs, services, clock).perform(effect, call));
+            Object outcome = new StepCalls(programs, services, clock).perform(effect, call);
+            return outcome == null ? new Command.SagaCallSkipped(key) : new Command.SagaCommand(key, outcome);
         }
         return programs.get(key.saga())
                 .perform(key.key(), effect.effect(), effect.formerNames(), clock.instant())
@@ -175,6 +186,12 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
     @Override
     public void stop() {
         services.calls().stop();
+    }
+
+    @Override
+    @ApiStatus.Internal
+    public List<Runnable> abort() {
+        return services.calls().abort();
     }
 
     @Override

@@ -103,6 +103,13 @@ public final class SagaReleaseCheck implements InstanceDeclarations.Observer {
         if (result.problems().isEmpty() && !engine.programs().names().isEmpty()) {
             boolean isRestart = engine.services().definitions().ranLast(transaction);
             engine.services().definitions().register(transaction);
+            for (String saga : engine.programs().names()) {
+                var steps = engine.programs().steps(saga);
+                if (steps != null) {
+                    steps.links.record(
+                            transaction, engine.services().definitions().fingerprint(saga));
+                }
+            }
             if (!result.isComplete() && !isRestart && isBegun.compareAndSet(false, true)) {
                 Waits.thread("saga-check", this::checkAll).start();
             }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Reads rows of {@code warren_sagas}. */
 final class SagaRows {
@@ -35,9 +36,10 @@ final class SagaRows {
     private static final String ID = "\",\"id\":\"";
     private static final String HEADERS = "\",\"headers\":";
 
-    /** It precedes the stamp, because earlier releases read the stamp's fields by their position. */
+    /** These two precede the stamp, because earlier releases read the stamp's fields by their position. */
     private static final String CALL_ID = ",\"callId\":\"";
 
+    private static final String STARTED_BY = ",\"startedBy\":\"";
     private static final int UUID_LENGTH = 36;
 
     private SagaRows() {}
@@ -115,10 +117,9 @@ final class SagaRows {
         if (start < 0) {
             return InstanceStamp.NONE;
         }
-        int callAt = start - 1 - UUID_LENGTH;
-        UUID callId = progress.startsWith(CALL_ID, callAt - CALL_ID.length())
-                ? UUID.fromString(progress.substring(callAt, start - 1))
-                : null;
+        UUID callId = idBefore(progress, CALL_ID, start);
+        UUID startedBy =
+                idBefore(progress, STARTED_BY, start - field(CALL_ID, callId).length());
         // Parsing it as JSON would be a large part of the cost of a row.
         int end = progress.indexOf('"', start + STAMP.length());
         String definition = progress.substring(start + STAMP.length(), end).replace(KnownDefinitions.NEWEST_FORMAT, "");
@@ -134,7 +135,18 @@ final class SagaRows {
                     .properties()
                     .forEach(it -> headers.put(it.getKey(), it.getValue().asText()));
         }
-        return new InstanceStamp(id, callId, definition, headers);
+        return new InstanceStamp(id, callId, startedBy, definition, headers);
+    }
+
+    private static @Nullable UUID idBefore(String progress, String field, int end) {
+        int start = end - 1 - UUID_LENGTH;
+        return progress.startsWith(field, start - field.length())
+                ? UUID.fromString(progress.substring(start, end - 1))
+                : null;
+    }
+
+    private static String field(String field, @Nullable UUID id) {
+        return id == null ? "" : field + id + "\"";
     }
 
     static String storedDefinition(String progress, InstanceStamp stamp) {
@@ -144,7 +156,7 @@ final class SagaRows {
     /** @param progress a JSON object with at least one field */
     static String stamped(String progress, InstanceStamp stamp) {
         return progress.substring(0, progress.length() - 1)
-                + (stamp.callId() == null ? "" : CALL_ID + stamp.callId() + "\"") + STAMP
+                + field(STARTED_BY, stamp.startedBy()) + field(CALL_ID, stamp.callId()) + STAMP
                 + storedDefinition(progress, stamp)
                 + (stamp.id() == null ? "" : ID + stamp.id())
                 + (stamp.headers().isEmpty()

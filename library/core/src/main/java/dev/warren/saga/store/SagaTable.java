@@ -119,6 +119,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                 .forEach(it ->
                         Optional.ofNullable(it.details().stamp().definition()).ifPresent(definitions::add));
         engine.services().definitions().lookUp(transaction, definitions);
+        new UnansweredCommands(programs).check(transaction, commands, loaded);
         return loaded;
     }
 
@@ -134,7 +135,8 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
         var byNovelty = changes.stream().collect(Collectors.partitioningBy(it -> it.before() == null));
         write(transaction, INSERT, byNovelty.getOrDefault(true, List.of()));
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
-        QueuedCalls.save(transaction, changes);
+        QueuedCalls.save(transaction, programs, changes);
+        new UnansweredCommands(programs).save(transaction, changes);
     }
 
     private void write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {
@@ -151,7 +153,8 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                 .isEmpty()) {
             return false;
         }
-        QueuedCalls.save(transaction, List.of(change));
+        QueuedCalls.save(transaction, programs, List.of(change));
+        new UnansweredCommands(programs).save(transaction, List.of(change));
         return true;
     }
 
@@ -246,6 +249,12 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
     public Found<Command> due(Connection connection, Instant now, int limit, Function<String, Instant> handledUntil)
             throws SQLException {
         return due.findUnhindered(connection, now, limit, handledUntil);
+    }
+
+    @Override
+    @ApiStatus.Internal
+    public List<Command> dueWithoutBroker(Connection connection, Instant now, int limit) throws SQLException {
+        return due.findCalls(connection, now, limit);
     }
 
     @Override

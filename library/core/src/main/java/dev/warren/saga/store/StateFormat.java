@@ -29,9 +29,11 @@ final class StateFormat<T> {
     final DefinitionChanges<T> changes;
     private final SagaModel<T> model;
     private final DataFormat<T> data;
+    private final KeptEvents kept;
     private final Map<String, Step<T>> steps = new HashMap<>();
 
-    StateFormat(SagaModel<T> model, DataFormat<T> data) {
+    StateFormat(SagaModel<T> model, DataFormat<T> data, KeptEvents kept) {
+        this.kept = kept;
         this.model = model;
         this.data = data;
         changes = new DefinitionChanges<>(model);
@@ -85,7 +87,7 @@ final class StateFormat<T> {
             json.writeObjectFieldStart("reminders");
             for (String owner : owners) {
                 json.writeArrayFieldStart(StepNames.renamed(owner, formerNames));
-                ReminderFormat.write(json, Objects.requireNonNull(steps.get(owner)));
+                ReminderFormat.write(json, Objects.requireNonNull(steps.get(owner)), kept.types());
                 json.writeEndArray();
             }
             json.writeEndObject();
@@ -131,7 +133,9 @@ final class StateFormat<T> {
         put(json, "compensations", step.compensations());
         put(json, "sent", step.sent());
         put(json, "due", step.due() == null ? null : step.due().toEpochMilli());
-        put(json, "reply", step.reply() == null ? null : data.toJson(step.reply()));
+        if (step.reply() != null) {
+            kept.write(json, step.reply());
+        }
         put(json, "problem", step.problem());
     }
 
@@ -163,15 +167,14 @@ final class StateFormat<T> {
                 var target = StepNames.ownerOfReminder(name) == null
                         ? states
                         : reminders.computeIfAbsent(StepNames.base(stored.getKey()), it -> new HashMap<>());
-                target.put(
-                        name,
-                        read(step.success() == null ? null : step.success().type(), stored.getValue(), snapshots));
+                target.put(name, read(kept.read(name, stored.getValue(), status), stored.getValue(), snapshots));
             } else if (name.equals(SagaState.END)) {
                 states.put(name, read(null, stored.getValue(), snapshots));
             } else if (update != null) {
-                model.updates().keySet().stream()
-                        .filter(it -> it.getSimpleName().equals(update))
-                        .forEach(it -> states.put(name, read(it, stored.getValue(), snapshots)));
+                Object event = kept.read(name, stored.getValue(), status);
+                if (event != null) {
+                    states.put(StepNames.withEvent(name, event.getClass()), read(event, stored.getValue(), snapshots));
+                }
             } else if (model.removedSteps().contains(name) && wasLoop(stored.getValue())) {
                 // Its count stays, so that no iteration gets a number, and with it an idempotency key, twice.
                 int iterations = stored.getValue().path("attempts").asInt();
@@ -215,7 +218,7 @@ final class StateFormat<T> {
         Step<T> step = Objects.requireNonNull(steps.get(StepNames.renamed(storedOwner, model.renamedSteps())));
         JsonNode written = progress.path("reminders").path(storedOwner);
         if (!written.isMissingNode()) {
-            return ReminderFormat.relocate(step, written, pending);
+            return ReminderFormat.relocate(step, written, pending, kept.types());
         }
         String writer = progress.path("instance").path("definition").asText();
         if (ReminderFormat.fit(step, pending)
@@ -249,8 +252,8 @@ final class StateFormat<T> {
         return names;
     }
 
-    private StepState read(@Nullable Class<?> replyType, JsonNode node, List<Object> snapshots) {
-        String reply = node.path("reply").textValue();
+    private StepState read(@Nullable Object reply, JsonNode node, List<Object> snapshots) {
+
         return new StepState(
                 stepStatus(node),
                 node.path("attempts").asInt(),
@@ -259,7 +262,7 @@ final class StateFormat<T> {
                 node.path("compensations").asInt(),
                 node.path("sent").asBoolean(),
                 node.has("due") ? Instant.ofEpochMilli(node.get("due").asLong()) : null,
-                reply == null || replyType == null ? null : data.read(reply, replyType),
+                reply,
                 node.path("problem").textValue(),
                 SnapshotFormat.readReferences(node, snapshots));
     }

@@ -46,13 +46,18 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
             if (timeout.plus(Calls.MARGIN.dividedBy(4)).isAfter(call.timeout())) {
                 reschedule.accept(timeout.plus(Calls.MARGIN).truncatedTo(ChronoUnit.MILLIS));
             }
-            perform.run();
+            services.calls()
+                    .run(
+                            perform,
+                            () -> decider.accept(
+                                    new Command.SagaCommand(effect.key(), new StepsInput.Interrupted(call))));
         };
         services.calls().of(call.effect()).offer(threads, start, () -> reschedule.accept(null));
         return true;
     }
 
-    /** Returns the input for the end of the call. */
+    /** Returns the input for the end of the call, or null if a shutdown has made it fail. */
+    @Nullable
     Object perform(SagaEngine.SagaEffect effect, SagaCall call) {
         Guard guard = services.calls().guard(call.effect());
         if (guard == null) {
@@ -63,7 +68,7 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
         }
     }
 
-    private Object perform(SagaEngine.SagaEffect effect, SagaCall call, Guard.@Nullable Permit permit) {
+    private @Nullable Object perform(SagaEngine.SagaEffect effect, SagaCall call, Guard.@Nullable Permit permit) {
         var program = program(effect);
         InstanceStamp stamp = effect.details().stamp();
         int request =
@@ -87,6 +92,11 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                                         : () -> services.interceptors().around(message, handler));
             } catch (Throwable e) {
                 thrown.set(e);
+                if (services.calls().isAborted()) {
+                    log.info(
+                            "A call of effect {} was interrupted by the shutdown, and will be repeated", call.effect());
+                    throw new Calls.TimedOutException(e);
+                }
                 throw e;
             } finally {
                 if (effect.state() instanceof SagaState<?> state && state.data() != null) {
@@ -94,6 +104,9 @@ record StepCalls(Programs programs, SagaServices services, Clock clock) {
                 }
             }
         });
+        if (thrown.get() != null && services.calls().isAborted()) {
+            return null;
+        }
         Object input = permit == null
                         || isAttempt(permit, idempotencyKey, outcome, thrown.get(), longestUndecided(effect, call))
                 ? outcome

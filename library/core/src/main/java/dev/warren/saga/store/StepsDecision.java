@@ -4,6 +4,7 @@ import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.batch.PostponedException;
 import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.consume.StackTraces;
 import dev.warren.saga.Execution;
@@ -13,13 +14,13 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
-import dev.warren.saga.StepNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,11 @@ final class StepsDecision<T> implements Execution<T> {
     @Nullable
     UUID callId;
 
+    @Nullable
+    UUID startedBy;
+
     private @Nullable SagaOrigin origin;
+    private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
     final Map<Long, UUID> commandIds = new HashMap<>();
 
@@ -69,6 +74,7 @@ final class StepsDecision<T> implements Execution<T> {
         storedLength = json == null ? 0 : json.length();
         id = row.stamp().id();
         callId = row.stamp().callId();
+        startedBy = row.stamp().startedBy();
         headers = row.stamp().headers();
     }
 
@@ -78,7 +84,12 @@ final class StepsDecision<T> implements Execution<T> {
             if (isStarting()) {
                 identify(now);
             }
-            return decider.decide(state, (SagaInput) next, now, this);
+            return message == null || message.origin().publishedAt() == null
+                    ? decider.decide(state, (SagaInput) next, now, this)
+                    : decider.decideInTimeOrder(
+                                    state, (SagaInput) next, message.origin().isOrdered(), now, this)
+                            .orElseThrow(() -> new PostponedException(
+                                    "it was published after the end of a sleep, which is applied first"));
         }
         return switch (special) {
             case StepsInput.Start it -> {
@@ -86,6 +97,17 @@ final class StepsDecision<T> implements Execution<T> {
                 headers = hasStarted() ? headers : it.headers();
                 yield decide(it.start(), now);
             }
+            case StepsInput.Delivered it -> {
+                message = it;
+                yield decide(inputOf(it), now);
+            }
+            case StepsInput.Interrupted it -> decider.interrupted(state, it.call(), now, this);
+            case StepsInput.RetryDue it ->
+                Optional.ofNullable(state)
+                        .flatMap(program::nextRetry)
+                        .filter(retry -> !retry.getValue().isAfter(now))
+                        .map(retry -> decide(new SagaInput.TimedOut(key, retry.getKey()), now))
+                        .orElse(Decision.ignore());
             case StepsInput.Reply it -> reply(it.received(), it.cause(), now);
             case StepsInput.ChangingCall it -> changingCall(it, now);
             case StepsInput.Postponed it -> {
@@ -103,6 +125,7 @@ final class StepsDecision<T> implements Execution<T> {
      */
     private void identify(Instant now) {
         id = IDS.construct(now.toEpochMilli());
+        startedBy = origin == null ? null : CommandIds.parse(origin.messageId().toString());
         if (origin != null && origin.publishedAt() != null && program.hasCalls) {
             UUID derived = CommandIds.ofInstance(origin.inboxId(), origin.publishedAt(), program.name(), key);
             if (origin.mayBeRepeated()) {
@@ -126,6 +149,19 @@ final class StepsDecision<T> implements Execution<T> {
         return state != null && state.status() != SagaStatus.NOT_STARTED;
     }
 
+    /** A saga's final event also reaches those that did not start it, unless they need a command to find the step. */
+    private Object inputOf(StepsInput.Delivered delivered) {
+        SagaInput.Received event = delivered.received();
+        UUID command = delivered.startedBy();
+        return event != null
+                        && command != null
+                        && !sent().include(delivered.cause())
+                        && (sent().include(command)
+                                || decider.isShared(event.event().getClass()))
+                ? new StepsInput.Reply(event, command)
+                : delivered.input();
+    }
+
     private Decision<SagaState<T>, SagaCall> reply(SagaInput.Received reply, UUID cause, Instant now) {
         Step<T> step = decider.stepOf(reply.event());
         if (step == null || (hasStarted() && id == null)) {
@@ -137,14 +173,12 @@ final class StepsDecision<T> implements Execution<T> {
         var compensation = step.compensation();
         boolean isConfirmation =
                 compensation != null && reply.event().getClass().equals(compensation.confirmedBy());
-        int round = roundOf(step.name(), cause);
+        int round = sent().roundOf(step.name(), cause);
         if (isConfirmation && round > 0) {
             return decide(new SagaInput.CompensationSucceeded(key, step.name(), round), now);
         }
         // A step that only waits has made no request, so any event with its key is the one that it waits for.
-        if (round >= 0
-                || (step.action() == null && !isConfirmation)
-                || (state != null && state.steps().keySet().stream().anyMatch(it -> roundOf(it, cause) >= 0))) {
+        if (round >= 0 || (step.action() == null && !isConfirmation) || sent().include(cause)) {
             return decide(reply, now);
         }
         log.debug("Saga {} ignores the reply to the command {} of another instance", program.name(), cause);
@@ -154,10 +188,19 @@ final class StepsDecision<T> implements Execution<T> {
     /** A participant may answer every command with the same classes, also those for which the saga does not wait. */
     private Decision<SagaState<T>, SagaCall> sharedReply(Object event, UUID cause, Instant now) {
         for (Step<T> step : state == null ? List.<Step<T>>of() : decider.steps(state)) {
-            int round = roundOf(step.name(), cause);
+            int round = sent().roundOf(step.name(), cause);
             boolean isRefusal = step.failures().containsKey(event.getClass());
             var compensation = step.compensation();
             Class<?> confirmation = compensation == null ? null : compensation.confirmedBy();
+            // A saga that the compensation has cancelled still names the command that started it.
+            if (round == 0
+                    && message != null
+                    && cause.equals(message.startedBy())
+                    && state != null
+                    && event.getClass().equals(confirmation)
+                    && !event.getClass().equals(step.completedBy())) {
+                round = state.step(step.name()).round();
+            }
             if (round == 0 && (isRefusal || event.getClass().equals(step.completedBy()))) {
                 return decide(new SagaInput.Answered(key, step.name(), event), now);
             }
@@ -173,23 +216,8 @@ final class StepsDecision<T> implements Execution<T> {
         return Decision.ignore();
     }
 
-    /** Returns the round in which a step has sent the command, 0 for its action, or -1. */
-    private int roundOf(String step, UUID command) {
-        if (state == null || id == null) {
-            return -1;
-        }
-        int request = state.step(step).request();
-        if (request < 0) {
-            return commandId(step, request).equals(command) ? 0 : -1;
-        }
-        while (request >= 0 && !commandId(step, request).equals(command)) {
-            request--;
-        }
-        return request;
-    }
-
-    private UUID commandId(String step, int request) {
-        return CommandIds.of(Objects.requireNonNull(id), StepNames.renamed(step, formerNames), request);
+    private SentCommands sent() {
+        return new SentCommands(state, id, formerNames);
     }
 
     private Decision<SagaState<T>, SagaCall> changingCall(StepsInput.ChangingCall call, Instant now) {
@@ -218,6 +246,25 @@ final class StepsDecision<T> implements Execution<T> {
             case StepsInput.FreePlace it when it.effect().equals(effect) -> true;
             case null, default -> hasPlace.test(effect);
         };
+    }
+
+    @Override
+    public Instant occurredAt(Instant now) {
+        Instant stated = message == null ? null : message.origin().publishedAt();
+        return stated == null || stated.isAfter(now)
+                ? now
+                : stated.isBefore(Instant.EPOCH) ? Instant.EPOCH : stated.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    @Override
+    public void lateUpdateFailed(Object update, Throwable failure) {
+        log.error(
+                "Instance {} of saga {} cannot apply the update {} after its sleep. It tries again before its next step,"
+                        + " if it has one. Check the instance",
+                key,
+                program.name(),
+                update.getClass().getSimpleName(),
+                failure);
     }
 
     @Override
@@ -276,7 +323,7 @@ final class StepsDecision<T> implements Execution<T> {
     @Override
     public void commanded(long sequence, String step, int request) {
         if (id != null) {
-            commandIds.put(sequence, commandId(step, request));
+            commandIds.put(sequence, sent().id(step, request));
         }
     }
 }

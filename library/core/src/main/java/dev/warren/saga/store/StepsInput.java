@@ -31,6 +31,32 @@ sealed interface StepsInput {
     /** A call has failed while its circuit breaker was opening or open. */
     record Postponed(SagaCall call, SagaInput failure) implements StepsInput {}
 
+    /** @param input what a delivered event has been converted to */
+    record Delivered(Object input, SagaOrigin origin) implements StepsInput {
+
+        /** Returns null for a start or a cancellation. */
+        SagaInput.@Nullable Received received() {
+            return input instanceof Reply it ? it.received() : input instanceof SagaInput.Received it ? it : null;
+        }
+
+        @Nullable
+        UUID cause() {
+            return input instanceof Reply it ? it.cause() : null;
+        }
+
+        /** For the final event of a saga, returns the command that started its instance, or null. */
+        @Nullable
+        UUID startedBy() {
+            return CommandIds.parse(origin.answers());
+        }
+    }
+
+    /** A call was still running when its process stopped. */
+    record Interrupted(SagaCall call) implements StepsInput {}
+
+    /** The retry of a call is due while no deadline may expire. */
+    record RetryDue() implements StepsInput {}
+
     record FreePlace(String effect) implements StepsInput {}
 
     /** @param timeout of a call that has started late; null if it has not started */

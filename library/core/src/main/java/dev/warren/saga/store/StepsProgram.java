@@ -20,6 +20,7 @@ import dev.warren.saga.StepState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,8 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     private static final int LONGEST_REASON = 500;
 
     final boolean hasCalls;
+    final KeptEvents keptEvents;
+    final StepLinks<T> links;
     private final SagaModel<T> model;
     private final SagaDecider<T> decider;
     private final DataFormat<T> data;
@@ -55,12 +59,24 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
             JsonCodec codec,
             Function<Object, ? extends @Nullable Object> subjects,
             Map<String, EffectHandler> effects) {
+        this(model, codec, subjects, effects, EventTypes.NONE);
+    }
+
+    @ApiStatus.Internal
+    public StepsProgram(
+            SagaModel<T> model,
+            JsonCodec codec,
+            Function<Object, ? extends @Nullable Object> subjects,
+            Map<String, EffectHandler> effects,
+            EventTypes events) {
         this.model = model;
         hasCalls = !model.effects().isEmpty();
         this.effects = Map.copyOf(effects);
         decider = new SagaDecider<>(model, subjects);
         data = new DataFormat<>(codec, model.type(), model.dataMigrations());
-        format = new StateFormat<>(model, data);
+        keptEvents = new KeptEvents(model, data, events);
+        links = new StepLinks<>(model, events);
+        format = new StateFormat<>(model, data, keptEvents);
     }
 
     public SagaModel<T> model() {
@@ -97,7 +113,30 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
         return queued;
     }
 
-    private Step.@Nullable Action<T> action(String step, boolean ofCompensation) {
+    /** Returns the step whose call is retried next, and when. */
+    Optional<Map.Entry<String, Instant>> nextRetry(SagaState<?> state) {
+        var retries = new ArrayList<Map.Entry<String, Instant>>();
+        state.steps().forEach((name, step) -> {
+            if (!step.sent()
+                    && step.due() != null
+                    && step.status().isWaiting()
+                    && action(name, step.round() > 0) instanceof Step.Call) {
+                retries.add(Map.entry(name, step.due()));
+            }
+        });
+        return retries.stream().min(Map.Entry.comparingByValue());
+    }
+
+    /** Returns false for an update, and for an event that a step only waits for. */
+    boolean answersCommand(Object event) {
+        Step<T> step = decider.stepOf(event);
+        return step != null
+                && (step.action() != null
+                        || (step.compensation() != null
+                                && event.getClass().equals(step.compensation().confirmedBy())));
+    }
+
+    Step.@Nullable Action<T> action(String step, boolean ofCompensation) {
         var compensation = decider.stepNamed(step).compensation();
         return !ofCompensation ? decider.stepNamed(step).action() : compensation == null ? null : compensation.action();
     }
@@ -298,6 +337,9 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
                 : switch (special) {
                     case StepsInput.Start it -> describeInput(it.start());
                     case StepsInput.Reply it -> describeInput(it.received());
+                    case StepsInput.Delivered it -> describe(it.input());
+                    case StepsInput.Interrupted it -> it.call().step() + ": call interrupted by a shutdown";
+                    case StepsInput.RetryDue it -> "the retry of a call is due";
                     case StepsInput.ChangingCall it -> describe(it.outcome());
                     case StepsInput.Postponed it -> it.call().step() + ": call waits for the circuit breaker";
                     case StepsInput.FreePlace it -> it.effect() + ": a place is free";

@@ -3,8 +3,10 @@ package dev.warren.saga.store;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.warren.messaging.batch.Envelopes;
+import dev.warren.messaging.consume.SagaOrigin;
 import dev.warren.messaging.events.Message;
 import dev.warren.saga.SagaInstance;
+import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +51,14 @@ public record StoredSaga(
     @Override
     public Message address(long sequence, Message message) {
         UUID id = details.commandIds().get(sequence);
-        return (id == null ? message : message.withMessageId(id))
-                .withHeaders(details.stamp().headers());
+        Message addressed = message.withHeaders(details.stamp().headers());
+        if (id != null) {
+            return addressed.withMessageId(id);
+        }
+        UUID command = details.stamp().startedBy();
+        boolean isFinal = state instanceof SagaState<?> it && it.ended() && it.sequence() == sequence;
+        return isFinal && command != null
+                ? addressed.withHeaders(Map.of(SagaOrigin.ANSWERS, command.toString()))
+                : addressed;
     }
 }

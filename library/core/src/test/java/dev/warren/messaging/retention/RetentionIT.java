@@ -100,6 +100,7 @@ class RetentionIT {
                         "dead_letter_audit",
                         "redrives",
                         "warren_sagas",
+                        "warren_saga_commands",
                         "warren_consumers",
                         "warren_returning_messages",
                         "warren_saga_audit",

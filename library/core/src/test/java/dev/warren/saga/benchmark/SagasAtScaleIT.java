@@ -35,7 +35,7 @@ class SagasAtScaleIT {
     private static final String COPY = """
             insert into warren_sagas
             select saga, id::text, status, step, since + later, deadline + interval '1 day' + later, expires_at + later,
-                subject, erased, data, progress, trace, history
+                subject, erased, replace(data::text, key, id::text)::json, progress, trace, history
             from generate_series(1, ?) as n
             join samples on number = case when n % ? = 0 then n % 3 else 3 end,
             lateral (select lpad(to_hex(n), 32, '0')::uuid as id, n * interval '1 ms' as later) as new""";

@@ -47,6 +47,7 @@ record Audit(Report report, Timeline timeline, Set<String> refused, long seed) {
         new Ledger(evidence, plan.startsOnEvent() ? null : release, change == Plan.Change.REMOVED_ALTERNATIVES)
                 .check(verdict);
         new DeadlineChecks(evidence, verdict).check();
+        new LateMessageChecks(evidence, verdict).check();
         new ContentChecks(evidence, verdict).check();
         report.cover(timeline.metBy(evidence, change != Plan.Change.NONE));
         report.count(evidence.ending().completed() ? COMPLETED : COMPENSATED);

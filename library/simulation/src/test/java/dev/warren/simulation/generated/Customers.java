@@ -41,6 +41,7 @@ final class Customers {
         }
         process.start(purchases);
         send(purchases, (transaction, it) -> {
+            Journal.sent(transaction, it.terms().key(), Evidence.STARTED, "");
             send(transaction, it, Feature.START_EVENT, "Begun");
             send(transaction, it, Feature.STARTING_UPDATE, "Offered");
             if (random.nextInt(5) > 0) {
@@ -69,6 +70,16 @@ final class Customers {
                 send(transaction, it, Feature.EXTENDING_UPDATE, Basket.EXTENDED);
             }
             if (random.nextBoolean()) {
+                send(transaction, it, Feature.CANCEL_EVENT, "Cancelled");
+            }
+        });
+    }
+
+    /** To be called when the sleeps of the purchases are over. */
+    void comeLate(List<Purchase> purchases) throws SQLException {
+        send(purchases, (transaction, it) -> {
+            update(transaction, it);
+            if (random.nextInt(3) == 0) {
                 send(transaction, it, Feature.CANCEL_EVENT, "Cancelled");
             }
         });

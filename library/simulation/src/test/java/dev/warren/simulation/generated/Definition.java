@@ -52,7 +52,7 @@ record Definition<T extends Order>(Plan plan, Family family, Release<T> release)
             case LIMITED_UPDATE ->
                 RecentApi.updatesDuring(
                         saga,
-                        family.type("Bid"),
+                        family.type(release.bid()),
                         update,
                         plan.stages().get(plan.biddingStage()).stream()
                                 .map(this::name)

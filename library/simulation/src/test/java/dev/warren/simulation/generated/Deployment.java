@@ -38,9 +38,9 @@ record Deployment(List<Family> families, Participants participants, Release<?> r
                 .effect(Steps.UNDO, (undo, key) -> participants.call(undo, key));
         for (Family family : families) {
             for (Plan plan : family.plans) {
-                service.saga((refused.contains(plan.name()) ? Release.SECOND : release).define(plan, family));
+                service.saga((refused.contains(plan.name()) ? release.withoutChanges() : release).define(plan, family));
             }
-            family.declare(service);
+            family.declare(service, release);
         }
         return service;
     }

@@ -22,6 +22,9 @@ record Evidence(
     /** The kind of a {@link Sent} that stands for a call of {@code cancelSaga}. */
     static final String CANCEL_CALL = "cancelSaga";
 
+    /** The kind of a {@link Sent} that follows the calls of {@code startSaga}. */
+    static final String STARTED = "startSaga";
+
     enum Kind {
         REQUEST,
         COMPENSATION,

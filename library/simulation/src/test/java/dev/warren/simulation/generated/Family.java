@@ -3,6 +3,7 @@ package dev.warren.simulation.generated;
 import dev.warren.WarrenBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,14 +44,18 @@ final class Family extends ClassLoader {
     }
 
     /** Names the events that the definitions have used so far, and returns their classes. */
-    Class<?>[] declare(WarrenBuilder service) {
-        used.forEach((name, type) -> service.event(
+    Class<?>[] declare(WarrenBuilder service, Release<?> release) {
+        var events = new HashMap<>(used);
+        if (events.keySet().removeIf(it -> it.endsWith("Bid"))) {
+            events.put("Bid", type(release.bid()));
+        }
+        events.forEach((name, type) -> service.event(
                 type, "partner.%s-%s.v1".formatted(plans.getFirst().name(), name.toLowerCase(Locale.ROOT)), event -> {
                     if (name.equals("Revised")) {
                         event.ordered();
                     }
                 }));
-        return used.values().toArray(Class<?>[]::new);
+        return events.values().toArray(Class<?>[]::new);
     }
 
     @Override

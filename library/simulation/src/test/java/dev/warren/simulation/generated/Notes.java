@@ -45,6 +45,9 @@ final class Notes {
     /** The update that is limited to some steps. */
     record Bid(String key, String value) implements Note {}
 
+    /** The class of a bid in the last release. */
+    record RenamedBid(String key, String value) implements Note {}
+
     /** Both starts and updates. */
     record Offered(String key, String value) implements Note {}
 

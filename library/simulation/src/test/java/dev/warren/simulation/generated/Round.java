@@ -61,6 +61,7 @@ final class Round {
         customers.changeTheirMinds(running);
         customers.changeTheirMinds(customers.order(second));
         awaitDeadlines();
+        customers.comeLate(running);
         timeline.endsNow(Feature.PAUSE, began);
         first.resume();
         second.resume();
@@ -117,6 +118,8 @@ final class Round {
         customers.changeTheirMinds(running);
         customers.changeTheirMinds(fresh);
         awaitDeadlines();
+        customers.comeLate(running);
+        customers.comeLate(fresh);
         timeline.endsNow(Feature.DOWNTIME, began);
     }
 

@@ -50,7 +50,7 @@ final class Systems implements AutoCloseable {
     /** To be called after {@link #start}, whose definitions show which events the sagas consume. */
     Warren startPartner() throws InterruptedException, SQLException {
         var service = participants.service().broker(vhost.amqpUri().toString());
-        families.forEach(it -> service.publishes(it.declare(service)));
+        families.forEach(it -> service.publishes(it.declare(service, Release.FIRST)));
         Warren partner = service.start();
         running.add(partner);
         partner.awaitBroker(Await.LIMIT);

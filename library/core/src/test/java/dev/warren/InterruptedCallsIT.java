@@ -1,0 +1,105 @@
+package dev.warren;
+
+import static dev.warren.Orders.ORDER;
+import static dev.warren.Orders.PAY;
+import static dev.warren.Orders.REPAY;
+import static dev.warren.Orders.awaitPosition;
+import static dev.warren.Orders.find;
+import static dev.warren.Orders.saga;
+import static dev.warren.Orders.service;
+import static dev.warren.Orders.start;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Orders.Declined;
+import dev.warren.messaging.Retries;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Neither a shutdown nor a broker outage holds up a call. */
+@Tag("slow")
+class InterruptedCallsIT {
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    InterruptedCallsIT() throws SQLException {}
+
+    private final List<String> keys = new CopyOnWriteArrayList<>();
+
+    @Test
+    void a_call_and_a_compensation_that_a_shutdown_interrupts_are_repeated_without_using_a_retry() throws Exception {
+        var order = saga("order")
+                .step("pay", s -> s.call(PAY, it -> it).timeout(ofHours(1)).retries(Retries.times(1, ofMillis(1))));
+        var refund = saga("refund")
+                .step(
+                        "paid",
+                        s -> s.compensate(REPAY, it -> it).timeout(ofHours(1)).compensationRetries(Retries.NONE))
+                .sleep("wait", ofHours(1));
+        var hanging = new Semaphore(0);
+        Warren first = workshop.start(service(workshop, order)
+                .saga(refund)
+                .effect(PAY, (it, key) -> {
+                    keys.add(key);
+                    hanging.acquire();
+                })
+                .effect(REPAY, (it, key) -> hanging.acquireUninterruptibly()));
+        try {
+            start(first, order, ORDER);
+            start(first, refund, ORDER);
+            first.sagas().cancel("refund", "4711", "returned", "operator");
+            await().until(() -> hanging.getQueueLength() == 2);
+            first.close();
+        } finally {
+            hanging.release(2);
+        }
+
+        Warren second = workshop.start(service(workshop, order)
+                .saga(refund)
+                .effect(PAY, (it, key) -> failUntilThird(key))
+                .effect(REPAY, (it, key) -> {}));
+
+        awaitPosition(second, "order", "4711", "COMPLETED");
+        awaitPosition(second, "refund", "4711", "COMPENSATED");
+        assertThat(keys).hasSize(3).containsOnly(keys.getFirst());
+    }
+
+    private void failUntilThird(String key) throws IOException {
+        keys.add(key);
+        if (keys.size() < 3) {
+            throw new IOException("unavailable");
+        }
+    }
+
+    @Test
+    void calls_are_made_and_retried_without_the_broker_while_other_timers_wait() throws Exception {
+        var order = saga("order")
+                .step("pay", s -> s.call(PAY, it -> it).timeout(ofHours(1)).retries(Retries.times(2, ofMillis(300))));
+        var sleeper = saga("sleeper").sleep("wait", ofMillis(1)).cancelsOn(Declined.class);
+        try (var closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            try (Warren warren = service(workshop, order)
+                    .saga(sleeper)
+                    .broker("amqp://127.0.0.1:" + closed.getLocalPort())
+                    .effect(PAY, (it, key) -> failUntilThird(key))
+                    .start()) {
+                start(warren, sleeper, ORDER);
+                start(warren, order, ORDER);
+
+                awaitPosition(warren, "order", "4711", "COMPLETED");
+                assertThat(find(warren, "sleeper", "4711").step()).isEqualTo("wait");
+                assertThat(workshop.texts("select key from warren_saga_calls")).isEmpty();
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.warren;
+
+import static dev.warren.Orders.awaitPosition;
+import static dev.warren.Orders.saga;
+import static dev.warren.Orders.service;
+import static java.time.Duration.ofDays;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Orders.Charged;
+import dev.warren.Orders.Declined;
+import dev.warren.Workshop.Note;
+import dev.warren.local.Await;
+import dev.warren.saga.SagaDefinition;
+import dev.warren.saga.StepBuilder;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Updates and cancellations from both sides of the end of a sleep wait in the queue together. */
+@Tag("slow")
+class LateMessagesIT {
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    LateMessagesIT() throws SQLException {}
+
+    record Poll(String id, Instant closes, List<Integer> votes) {
+        Poll with(Vote vote) {
+            return new Poll(
+                    id,
+                    closes,
+                    Stream.concat(votes.stream(), Stream.of(vote.number())).toList());
+        }
+    }
+
+    @Event("workshop.opened.v1")
+    record Opened(String poll, Instant closes) {}
+
+    @Event("workshop.vote.v1")
+    record Vote(String poll, int number) {}
+
+    private static final SagaDefinition<Poll> POLL = SagaDefinition.of("poll", Poll.class, Poll::id)
+            .startsOn(Opened.class, it -> new Poll(it.poll(), it.closes(), List.of()))
+            .cancelsOn(Declined.class)
+            .sleepUntil("open", Poll::closes);
+
+    private static StepBuilder<Poll> count(StepBuilder<Poll> step) {
+        return step.publish(Note.class, it -> new Note("counted " + it.votes()));
+    }
+
+    /** Publishes the start and vote 0 before the poll closes, and the late events after it. */
+    private Warren run(SagaDefinition<Poll> saga, Stream<?> late) throws Exception {
+        Warren warren = workshop.start(service(workshop, saga)
+                .publishes(Opened.class, Vote.class)
+                .on(Note.class, (it, transaction) -> Workshop.store(transaction, it.name())));
+        warren.pause("saga.poll");
+        Instant closes = Instant.now().plusSeconds(4);
+        workshop.publish(new Opened("p", closes), new Vote("p", 0));
+        await().until(() -> Instant.now().isAfter(closes.plusSeconds(1)));
+        workshop.publish(late.toArray());
+        await().until(() -> workshop.texts("select id from outbox").isEmpty());
+        warren.resume("saga.poll");
+        return warren;
+    }
+
+    private static Stream<Vote> votes(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(it -> new Vote("p", it));
+    }
+
+    @Test
+    void late_updates_follow_the_next_step_and_keep_their_order() throws Exception {
+        Warren warren = run(
+                POLL.step("count", LateMessagesIT::count)
+                        .sleep("archive", ofDays(1))
+                        .updatesOn(Vote.class, Poll::with),
+                votes(8));
+
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(awaitPosition(warren, "poll", "p", "RUNNING archive").data()).contains("[0,1,2,3,4,5,6,7,8]");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("counted [0]"));
+    }
+
+    @Test
+    void neither_a_late_cancellation_nor_more_late_updates_than_an_instance_keeps_count() throws Exception {
+        Warren warren = run(
+                POLL.step("count", LateMessagesIT::count).updatesOn(Vote.class, Poll::with, "open"),
+                Stream.concat(votes(105), Stream.of(new Declined("p"))));
+
+        awaitPosition(warren, "poll", "p", "COMPLETED");
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.done()).containsExactly("counted [0]");
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
+    }
+
+    @Test
+    void a_late_update_that_contradicts_the_next_step_becomes_a_dead_letter() throws Exception {
+        run(
+                POLL.step("count", s -> count(s).completesOn(Charged.class).timeout(ofDays(1)))
+                        .updatesOn(Vote.class, Poll::with),
+                votes(1));
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("cannot apply Vote");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("counted [0]"));
+    }
+}
