@@ -21,10 +21,14 @@ import java.net.Socket;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither a shutdown nor a broker outage holds up a call. */
 @Tag("slow")
@@ -72,6 +76,33 @@ class InterruptedCallsIT {
         awaitPosition(second, "order", "4711", "COMPLETED");
         awaitPosition(second, "refund", "4711", "COMPENSATED");
         assertThat(keys).hasSize(3).containsOnly(keys.getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_interrupted_call_is_repeated_before_it_is_compensated(boolean isCancelledFirst) throws Exception {
+        var order = saga("order")
+                .step("pay", s -> s.call(PAY, it -> it).timeout(ofHours(1)).compensate(REPAY, it -> it));
+        Supplier<WarrenBuilder> service = () -> service(workshop, order)
+                .effect(REPAY, (it, key) -> keys.add("repay"))
+                .effect(PAY, (it, key) -> {
+                    keys.add("pay");
+                    new CountDownLatch(keys.size() == 1 ? 1 : 0).await();
+                });
+        try (Warren first = workshop.start(service.get())) {
+            start(first, order, ORDER);
+            await().until(() -> keys.size() == 1);
+            if (isCancelledFirst) {
+                first.sagas().cancel("order", "4711", "returned", "operator");
+            }
+        }
+        // This keeps the call waiting until the cancellation rewrites its row.
+        workshop.execute("update warren_saga_calls set since = now() + interval '1 hour' where " + !isCancelledFirst);
+        Warren second = workshop.start(service.get());
+        second.transact(it -> second.cancelSaga(it, order, "4711", "returned"));
+
+        awaitPosition(second, "order", "4711", "COMPENSATED");
+        assertThat(keys).containsExactly("pay", "pay", "repay");
     }
 
     private void failUntilThird(String key) throws IOException {

@@ -100,9 +100,22 @@ class LateMessagesIT {
     }
 
     @Test
+    void a_later_reply_overtakes_neither_a_late_update_nor_a_late_cancellation() throws Exception {
+        Warren warren = run(
+                POLL.step("count", LateMessagesIT::count)
+                        .step("paid", s -> s.completesOn(Charged.class).noTimeout())
+                        .updatesOn(Vote.class, Poll::with),
+                Stream.of(new Vote("p", 1), new Declined("p"), new Vote("p", 2), new Charged("p", "")));
+
+        assertThat(awaitPosition(warren, "poll", "p", "COMPENSATED").data()).contains("[0,1]");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("counted [0]"));
+    }
+
+    @Test
     void a_late_update_that_contradicts_the_next_step_becomes_a_dead_letter() throws Exception {
         run(
-                POLL.step("count", s -> count(s).completesOn(Charged.class).timeout(ofDays(1)))
+                POLL.sleepUntil("grace", it -> it.closes().plusMillis(1))
+                        .step("count", s -> count(s).completesOn(Charged.class).timeout(ofDays(1)))
                         .updatesOn(Vote.class, Poll::with),
                 votes(1));
 

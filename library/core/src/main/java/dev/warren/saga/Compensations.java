@@ -26,7 +26,8 @@ record Compensations<T>(Instance<T> saga) {
             StepState state = saga.get(step);
             // A call in progress is awaited, so that its compensation does not overtake it.
             boolean isAbandoned = state.isParkedBeforeCompensation()
-                    || (state.status() == RUNNING && !(step.isCall() && state.sent()));
+                    || (state.status() == RUNNING
+                            && !(step.isCall() && (state.sent() || state.repeatsInterruptedCall())));
             if (state.reply() != null) {
                 succeededTooLate(step, state.reply());
             } else if (isAbandoned && (state.attempts() == 0 || step.flow().is(Trait.LOOP))) {

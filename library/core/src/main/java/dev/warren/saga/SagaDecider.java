@@ -37,6 +37,8 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     /** The reason of a call's failure that stands for its timeout. */
     public static final String TIMED_OUT = "timed out";
 
+    private static final int MOST_SLEEPS_TRIED = 100;
+
     private interface Change<V> {
         void apply(V target) throws RejectedException;
     }
@@ -181,23 +183,29 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         Object event = message instanceof Received it
                 ? it.event()
                 : message instanceof SagaInput.StartedBy it ? it.event() : null;
-        if (message instanceof Cancel || (event != null && model.updates().containsKey(event.getClass()))) {
-            var saga = new Instance<>(occurrences, message.key(), state, now, execution);
-            var late = new LateUpdates<>(saga);
-            Instant time = isOrdered ? late.notBeforeKept(saga.occurredAt) : saga.occurredAt;
-            String sleep = late.sleepBefore(time);
-            if (sleep != null) {
-                return Optional.ofNullable(event)
-                        .map(it -> change(saga, transition -> late.keep(it, time)))
-                        .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
-                                && canWake(kept.state(), new TimedOut(message.key(), sleep), now, execution));
-            }
+        if ((event == null && !(message instanceof Cancel))
+                || (model.updates().isEmpty() && model.cancellations().isEmpty())) {
+            return Optional.of(decide(state, message, now, execution));
         }
-        return Optional.of(decide(state, message, now, execution));
+        var saga = new Instance<>(occurrences, message.key(), state, now, execution);
+        var late = new LateMessages<>(saga);
+        Instant time = isOrdered ? late.notBeforeKept(saga.occurredAt) : saga.occurredAt;
+        if (late.sleepBefore(time) == null) {
+            return Optional.of(decide(state, message, now, execution));
+        }
+        if (message instanceof Cancel it) {
+            return Optional.of(change(saga, transition -> late.keepCancellation(it.reason(), time)));
+        }
+        // A reply is postponed, because it would complete its step before the late messages are applied.
+        return Optional.ofNullable(event)
+                .filter(it -> model.updates().containsKey(it.getClass()))
+                .map(it -> change(saga, transition -> late.keepUpdate(it, time)))
+                .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
+                        && canApply(message.key(), kept.state(), time, now, execution));
     }
 
     /** An update that will fail is not kept, because only a message can be retried or become a dead letter. */
-    private boolean canWake(SagaState<T> state, TimedOut end, Instant now, Execution<T> real) {
+    private boolean canApply(String key, SagaState<T> state, Instant publishedAt, Instant now, Execution<T> real) {
         var trial = new Execution<T>() {
             @Override
             public T copy(T data) {
@@ -211,7 +219,20 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                 state.reason(),
                 state.ended(),
                 state.sequence());
-        return Requests.orNull(() -> decide(copy, end, now, trial)) != null;
+        for (int i = 0; i < MOST_SLEEPS_TRIED; i++) {
+            SagaState<T> before = copy;
+            String sleep =
+                    new LateMessages<>(new Instance<>(occurrences, key, before, now, trial)).sleepBefore(publishedAt);
+            if (sleep == null) {
+                return true;
+            }
+            if (!(Requests.orNull(() -> decide(before, new TimedOut(key, sleep), now, trial))
+                    instanceof Decision.Decided<SagaState<T>, SagaCall> woken)) {
+                return false;
+            }
+            copy = woken.state();
+        }
+        return false;
     }
 
     private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {
@@ -222,7 +243,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             return Decision.reject("Saga %s %s".formatted(model.name(), e.getMessage()));
         }
         transition.progress().advance();
-        new LateUpdates<>(saga).apply(transition);
+        new LateMessages<>(saga).apply(transition);
         return saga.decision();
     }
 

@@ -59,6 +59,15 @@ public final class StepNames {
         return String.format(Locale.ROOT, "(update %03d %s)", number, event.getSimpleName());
     }
 
+    /** It sorts among the updates. Earlier versions of Warren refuse this name, and so cannot drop the cancellation. */
+    public static String lateCancellation(int number) {
+        return String.format(Locale.ROOT, "(update %03d) cancellation", number);
+    }
+
+    public static boolean isLateCancellation(String name) {
+        return name.endsWith(") cancellation");
+    }
+
     /** Returns the name of the same early update after its class has changed. */
     public static String withEvent(String earlyUpdate, Class<?> event) {
         return earlyUpdate.substring(0, earlyUpdate.lastIndexOf(' ') + 1) + event.getSimpleName() + ")";

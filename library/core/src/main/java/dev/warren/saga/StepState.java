@@ -36,6 +36,11 @@ public record StepState(
         @Nullable String problem,
         Snapshots snapshots) {
 
+    /** The problems of a step whose call a shutdown has interrupted. The texts are stored. */
+    static final String FIRST_INTERRUPTED = "the first call was interrupted by a shutdown";
+
+    static final String RETRY_INTERRUPTED = "a retry was interrupted by a shutdown";
+
     static final StepState PENDING = new StepState(Status.PENDING, 0, false, 0, 0, false, null, null, null);
 
     public StepState(
@@ -149,6 +154,11 @@ public record StepState(
     @API(status = API.Status.INTERNAL)
     public boolean isBeyondReturn() {
         return !isGivenUp() && (attempts > 0 || status == Status.COMPLETED || status == Status.SKIPPED);
+    }
+
+    /** The other system may still be working on such a call, so it is repeated before it is compensated. */
+    boolean repeatsInterruptedCall() {
+        return isQueued() && (FIRST_INTERRUPTED.equals(problem) || RETRY_INTERRUPTED.equals(problem));
     }
 
     boolean awaitsAnswer() {

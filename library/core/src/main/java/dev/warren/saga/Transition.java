@@ -11,14 +11,12 @@ import dev.warren.saga.StepFlow.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of every saga: how one input changes an {@link Instance}. {@link Progress} then finds what follows. */
 record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress, Compensations<T> compensations) {
-
-    /** The text is stored. */
-    private static final String INTERRUPTED = "the first call was interrupted by a shutdown";
 
     /** The input makes no sense in the instance's state. */
     static final class RejectedException extends Exception {
@@ -130,7 +128,10 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
             return;
         }
         saga.set(step, timeout == null ? state.unsent() : state.withDue(timeout));
-        if (timeout == null && state.status() == RUNNING && saga.hasFailed()) {
+        if (timeout == null
+                && state.status() == RUNNING
+                && saga.hasFailed()
+                && !saga.get(step).repeatsInterruptedCall()) {
             saga.set(step, call.attempt() == 1 ? SKIPPED : TO_COMPENSATE);
         }
     }
@@ -145,13 +146,20 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
         }
     }
 
-    /** Like {@link #postpone}. A first attempt is marked, so that it does not use up a retry. */
+    /** A first attempt stays counted as in {@link #postpone}, and its mark grants another retry. */
     void interrupted(Step<T> step, SagaCall call) {
         StepState state = saga.get(step);
-        if (isAwaited(call, state) && state.status() == RUNNING && call.attempt() == 1) {
-            saga.set(step, state.withProblem(INTERRUPTED));
+        if (!isAwaited(call, state)) {
+            return;
         }
-        postpone(step, call);
+        if (state.status() == RUNNING && call.attempt() == 1) {
+            saga.set(step, state.withProblem(StepState.FIRST_INTERRUPTED).in(RUNNING));
+        } else {
+            saga.set(
+                    step,
+                    state.withProblem(Objects.requireNonNullElse(state.problem(), StepState.RETRY_INTERRUPTED))
+                            .unsent());
+        }
     }
 
     private static boolean isAwaited(SagaCall call, StepState state) {
@@ -183,7 +191,8 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
     private void retryOrGiveUp(Step<T> step, String reason, boolean isTimeout) {
         StepState state = saga.get(step);
         Optional<Duration> delay = step.retries()
-                .delayAfter(Math.max(1, state.attempts() - (INTERRUPTED.equals(state.problem()) ? 1 : 0)));
+                .delayAfter(
+                        Math.max(1, state.attempts() - (StepState.FIRST_INTERRUPTED.equals(state.problem()) ? 1 : 0)));
         if (saga.isCommitted() && !mayContinue(step, isTimeout)) {
             saga.set(
                     step,

@@ -237,7 +237,7 @@ public final class EffectRunner<I, F> {
             List<Runnable> returns = effects instanceof QueuedEffects<I, F> own ? own.abort() : List.of();
             threads.shutdownNow();
             if (!returns.isEmpty()) {
-                // Another process repeats or compensates them at once, so they get a moment to end.
+                // Another process repeats them at once, so they get a moment to end.
                 var unused = threads.awaitTermination(1, TimeUnit.SECONDS);
                 returns.forEach(Runnable::run);
             }

@@ -192,15 +192,7 @@ final class StepsDecision<T> implements Execution<T> {
             boolean isRefusal = step.failures().containsKey(event.getClass());
             var compensation = step.compensation();
             Class<?> confirmation = compensation == null ? null : compensation.confirmedBy();
-            // A saga that the compensation has cancelled still names the command that started it.
-            if (round == 0
-                    && message != null
-                    && cause.equals(message.startedBy())
-                    && state != null
-                    && event.getClass().equals(confirmation)
-                    && !event.getClass().equals(step.completedBy())) {
-                round = state.step(step.name()).round();
-            }
+
             if (round == 0 && (isRefusal || event.getClass().equals(step.completedBy()))) {
                 return decide(new SagaInput.Answered(key, step.name(), event), now);
             }
