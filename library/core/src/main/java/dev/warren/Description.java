@@ -290,8 +290,15 @@ final class Description {
             @Override
             public void skip(Invocation call) throws Exception {
                 UUID subject = events.definition(call.event().getClass()).subjectId(call.event());
+                Instant now = Instant.now();
                 new Erasures(privacy)
-                        .erase(schema.on(Objects.requireNonNull(call.transaction())), List.of(subject), Instant.now());
+                        .erasePublished(
+                                schema.on(Objects.requireNonNull(call.transaction())),
+                                Map.of(
+                                        subject,
+                                        Objects.requireNonNullElse(
+                                                call.message().time(), now)),
+                                now);
             }
         };
         return new HandlerDefinition(

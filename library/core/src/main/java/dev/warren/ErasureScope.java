@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.encoding.Encodings;
+import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Subjects;
 import dev.warren.messaging.outbox.WireProperties;
 import dev.warren.saga.SagaModel;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -35,6 +38,7 @@ record ErasureScope(
 
     private static final Logger log = LoggerFactory.getLogger(ErasureScope.class);
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern VERSION = Pattern.compile("\\.v[0-9]+$");
 
     static String unversioned(String type) {
@@ -46,13 +50,37 @@ record ErasureScope(
         if (!Subjects.isDerived(person) || (type != null && types.contains(unversioned(type)))) {
             return true;
         }
-        return !isComplete && !isNumber(person, properties, body);
+        return !isComplete && !hasForm(NUMBER, person, properties, body);
+    }
+
+    /** Unlike a login or an address, a number or a UUID is not given out twice. */
+    @Override
+    public boolean isOfNewOwner(UUID person, Instant erasedAt, byte[] properties, byte[] body) {
+        return Subjects.isDerived(person)
+                && publishedAt(properties, body).isAfter(erasedAt)
+                && !hasForm(NUMBER, person, properties, body)
+                && !hasForm(ID, person, properties, body);
+    }
+
+    /** A delayed event states when it is due, but its id has the time of its publication. */
+    private static Instant publishedAt(byte[] properties, byte[] body) {
+        try {
+            var event = EventMessages.event(WireProperties.read(properties), body);
+            Instant stated =
+                    event.getTime() == null ? Instant.MIN : event.getTime().toInstant();
+            UUID id = ID.matcher(event.getId()).matches() ? UUID.fromString(event.getId()) : null;
+            Instant created =
+                    id != null && id.version() == 7 ? Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16) : stated;
+            return Duration.between(created, stated).toSeconds() > 0 ? created : stated;
+        } catch (RuntimeException statesNoTime) {
+            return Instant.MIN;
+        }
     }
 
     /** Only the hash of an erased id is stored, but a message about it has its text. */
-    private static boolean isNumber(UUID person, byte[] properties, byte[] body) {
+    private static boolean hasForm(Pattern form, UUID person, byte[] properties, byte[] body) {
         byte[] json = Encodings.asJson(WireProperties.read(properties), body).orElse(body);
-        return NUMBER.matcher(new String(json, ISO_8859_1))
+        return form.matcher(new String(json, ISO_8859_1))
                 .results()
                 .anyMatch(it -> Subjects.id(it.group()).equals(person));
     }

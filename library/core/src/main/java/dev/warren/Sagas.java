@@ -55,8 +55,9 @@ public final class Sagas {
 
     /** An erasure has removed the key and the notes from the earlier rows of its instances. */
     private static final String AUDIT = """
-            insert into /*warren.*/warren_saga_audit (saga, key, action, step, actor, note, at)
-            select saga, case when erased then '' else key end, ?, ?, ?, case when not erased then ? end, ?
+            insert into /*warren.*/warren_saga_audit (saga, key, action, step, actor, note, at, subject)
+            select saga, case when erased then '' else key end, ?, ?, ?, case when not erased then ? end, ?,
+                case when not erased then coalesce(subject, key::uuid) end
             from /*warren.*/warren_sagas where saga = ? and key = ?""";
 
     private record Parts(

@@ -98,6 +98,9 @@ final class ServiceParts {
                 this::storeOccurrence,
                 infrastructure.database(),
                 infrastructure.clock());
+        if (!service.repeats.isEmpty()) {
+            engine.indexes().add("outbox", "recurring", Repeats.INDEX);
+        }
         lifecycle.add(Phase.APPLICATION, commits::close);
         lifecycle.add(Phase.APPLICATION, sagas.release::close);
     }

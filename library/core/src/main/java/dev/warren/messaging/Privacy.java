@@ -2,6 +2,7 @@ package dev.warren.messaging;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -36,6 +37,11 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
         /** @param properties in AMQP's encoding */
         default boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
             return true;
+        }
+
+        /** Returns whether a message was published after the erasure, for an id that another person may have by then. */
+        default boolean isOfNewOwner(UUID person, Instant erasedAt, byte[] properties, byte[] body) {
+            return false;
         }
 
         /** @param data the instance's JSON */

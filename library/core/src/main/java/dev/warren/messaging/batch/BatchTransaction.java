@@ -96,7 +96,7 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             states.record(transaction, fold.occurrences);
         }
         database.outbox().insert(transaction, fold.out, now);
-        new Erasures(service.contract().privacy()).erase(transaction, fold.erased, now);
+        new Erasures(service.contract().privacy()).erasePublished(transaction, fold.erased, now);
         FailPoint.BEFORE_COMMIT.reached();
         if (fold.hasDeadlines()) {
             FailPoint.BEFORE_DEADLINE_COMMIT.reached();

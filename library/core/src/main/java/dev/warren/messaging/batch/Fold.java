@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     final List<Result<I, S>> outcomes = new ArrayList<>();
     final List<Occurrence<K>> occurrences = new ArrayList<>();
     /** Whose personal data ends with what was said and heard. */
-    final List<UUID> erased = new ArrayList<>();
+    final Map<UUID, Instant> erased = new HashMap<>();
 
     private @Nullable List<Change<S>> changes;
 
@@ -178,7 +179,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             String type = message.properties().getType();
             occurrences.add(new Occurrence<>(
                     key, Direction.SAID, message.id(), type, said.sequence(), said.at(), now, trace.getTraceId()));
-            messages.erased(type, said.event()).ifPresent(erased::add);
+            messages.erased(type, said.event()).ifPresent(it -> erased.put(it, now));
         }
         states.put(key, decided.state());
         steps.put(key, trace);
@@ -207,7 +208,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             String trace = event.trace().getTraceId();
             occurrences.add(new Occurrence<>(
                     key, Direction.RECEIVED, heard.id(), heard.type(), heard.sequence(), heard.at(), now, trace));
-            messages.erased(heard.type(), heard.event()).ifPresent(erased::add);
+            messages.erased(heard.type(), heard.event())
+                    .ifPresent(it -> erased.merge(
+                            it, Objects.requireNonNullElse(heard.at(), now), BinaryOperator.maxBy(Instant::compareTo)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.warren.messaging.deadletters;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.GaugeCount;
 import dev.warren.messaging.database.Guests;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
@@ -189,10 +190,23 @@ final class DeadLetterRows {
                 connection, select, row -> row.id("id"), own(matching(filter).toArray()));
     }
 
+    /** Counts up to {@link GaugeCount#MOST}. */
     long count(Connection connection, Status status) throws SQLException {
-        String count = "select count(*) from /*warren.*/dead_letters where " + IS_OWN + "status = ?";
+        String count =
+                "select count(*) from (select from /*warren.*/dead_letters where %s status = ? limit %s) as found"
+                        .formatted(IS_OWN, GaugeCount.MOST);
         return Sql.select(connection, count, row -> row.number("count"), own(status))
                 .getFirst();
+    }
+
+    Map<UUID, Status> statuses(Connection connection, List<UUID> ids) throws SQLException {
+        return Sql.select(
+                        connection,
+                        "select id, status from /*warren.*/dead_letters where id = any(?)",
+                        row -> Map.entry(row.id("id"), row.constant(Status.class, "status")),
+                        Sql.ids(ids))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     void set(Connection transaction, UUID id, Status status) throws SQLException {

@@ -10,11 +10,13 @@ import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.broker.Headers;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.MessageSize;
+import dev.warren.messaging.database.GaugeCount;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.Audit.Action;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.messaging.erasure.ErasedEvents;
+import dev.warren.messaging.erasure.ErasedLetters;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.inbox.Recipient;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -69,6 +72,9 @@ public final class DeadLetters implements AutoCloseable {
     /** The maximum number of body bytes in a dead letter that {@link #find} and the other methods return. */
     public static final int SHOWN = MessageSize.FIRST_PART;
 
+    /** So few are cheap to count, and an operator sees the result of a restore at once. */
+    private static final int ALWAYS_COUNTED = 100;
+
     private final Participant participant;
     private final DataSource database;
     private final Consumer<List<Message>> relay;
@@ -81,7 +87,9 @@ public final class DeadLetters implements AutoCloseable {
     private final Erasures erasures;
     private volatile @Nullable Drain drain;
     private final Redrives redrives;
+    private final GaugeCount gauge = new GaugeCount();
     private volatile long parked;
+    private volatile Optional<String> unfinishedErasures = Optional.empty();
 
     /**
      * Called by Warren; applications use {@link dev.warren.Warren#deadLetters()}.
@@ -133,8 +141,8 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of parked dead letters without blocking. The count is refreshed about once per second, or
-     * within 30 seconds while the count is zero and this instance stores no dead letter.
+     * Returns the number of parked dead letters, up to 10,000, without blocking. The count is refreshed about once per
+     * second, or within 30 seconds while it is large, or while it is zero and this instance stores no dead letter.
      */
     public long parked() {
         return parked;
@@ -146,6 +154,7 @@ public final class DeadLetters implements AutoCloseable {
             for (Delivery delivery : deliveries) {
                 store(transaction, rows, erasures, DeadLetter.of(Erasures.searchable(delivery), now()), true, now());
             }
+            unfinishedErasures = ErasedLetters.unfinished(transaction);
             return deliveries.size();
         });
     }
@@ -198,7 +207,34 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Finds out what became of those that were redriven. */
     void settle() throws SQLException {
-        parked = settled(transaction -> rows.count(transaction, Status.PARKED));
+        unfinishedErasures = settled(transaction -> {
+            if (gauge.isDue() || parked < ALWAYS_COUNTED) {
+                parked = rows.count(transaction, Status.PARKED);
+                gauge.counted(parked, Duration.ZERO);
+            }
+            return ErasedLetters.unfinished(transaction);
+        });
+    }
+
+    /**
+     * Describes the erasures that have not reached all dead letters, without blocking. Called by Warren.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    public Optional<String> unfinishedErasures() {
+        return unfinishedErasures;
+    }
+
+    /** Returns whether it has searched a page. */
+    boolean continueErasures() throws SQLException {
+        return unfinishedErasures.isPresent()
+                && Sql.transact(database, it -> new ErasedLetters(settings.privacy()).continueSearch(it, now()));
+    }
+
+    /** Leaves out the dead letters that were deleted. */
+    Map<UUID, Status> statuses(List<UUID> ids) throws SQLException {
+        return settled(transaction -> rows.statuses(transaction, ids));
     }
 
     /** As what became of those that were redriven is known now. */
@@ -259,6 +295,10 @@ public final class DeadLetters implements AutoCloseable {
      *     and {@code force} is false
      */
     public DeadLetter redrive(UUID id, boolean force, String actor) throws SQLException {
+        if (settings.privacy().erasedBy().isPresent()
+                && Sql.transact(database, it -> new ErasedLetters(settings.privacy()).eraseEarly(it, id, now()))) {
+            throw unknown(id);
+        }
         var sent = new ArrayList<Message>();
         boolean failsAgain = isUnreadableDuplicate(id);
         DeadLetter redriven = act(id, Action.REDRIVEN, actor, force ? "forced" : null, (letter, transaction) -> {
@@ -410,7 +450,7 @@ public final class DeadLetters implements AutoCloseable {
      * <p>It sends one message, then ten, then the rest at {@code messaging.dead-letters.redrive-rate} (default 50 per
      * second). Once a message has failed again, the remaining ones are {@linkplain #forecast(Filter) forecast} before they
      * are sent, and those that would fail stay parked. The redrive stops when ten more messages have failed nevertheless,
-     * or when this instance stops or crashes; the unsent messages stay parked.
+     * when none is handled or parked for a minute, or when this instance stops or crashes; the unsent messages stay parked.
      *
      * @param force see {@link #redrive(UUID, boolean, String)}
      * @param actor who performs the action, for the audit log

@@ -63,7 +63,11 @@ final class Drain implements AutoCloseable {
         for (long tick = 1; !stopping.isDone(); tick++) {
             List<Delivery> batch = take();
             // What another instance has stored is counted later.
-            boolean isQuiet = batch.isEmpty() && isCounted && !isOutage && letters.parked() == 0;
+            boolean isQuiet = batch.isEmpty()
+                    && isCounted
+                    && !isOutage
+                    && letters.parked() == 0
+                    && letters.unfinishedErasures().isEmpty();
             if (!isQuiet || tick % (isAtRest.getAsBoolean() ? TICKS_AT_REST : TICKS_WHILE_BUSY) == 0) {
                 try {
                     drain(batch);
@@ -74,6 +78,27 @@ final class Drain implements AutoCloseable {
                 }
                 isCounted = batch.isEmpty();
             }
+            continueErasures();
+        }
+    }
+
+    /** Works for a tick at most, so that new dead letters do not wait. */
+    private void continueErasures() {
+        long until = System.nanoTime() + TICK.toNanos();
+        try {
+            boolean hasMore = !isOutage;
+            while (hasMore) {
+                hasMore = letters.continueErasures()
+                        && waiting.isEmpty()
+                        && !stopping.isDone()
+                        && System.nanoTime() - until < 0;
+            }
+            problems.ended("erasing", "The search of the dead letters for erased persons continues");
+        } catch (SQLException | RuntimeException e) {
+            problems.occurred(
+                    "erasing",
+                    "The search of the dead letters for an erased person failed and will be retried: "
+                            + Failures.reason(e));
         }
     }
 
@@ -97,7 +122,7 @@ final class Drain implements AutoCloseable {
             }
             isOutage = false;
             backoff.reset();
-            problems.allEnded("Dead letters can be stored again");
+            problems.ended("storing", "Dead letters can be stored again");
         } catch (SQLException | RuntimeException e) {
             isOutage = new FailurePolicy(Work.DEAD_LETTERS, letters::settle)
                             .classify(e)

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
@@ -27,7 +28,7 @@ final class Redrives implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Redrives.class);
     private static final Duration LOOK = Duration.ofMillis(100);
 
-    /** So long a stage may wait until all it has sent is handled or parked again. */
+    /** A redrive stops if none of its messages is handled or parked again for this long. */
     private static final Duration ANSWER = Duration.ofSeconds(60);
 
     /** Failures that no forecast predicted, such as those of a non-transactional handler, after which a redrive stops. */
@@ -47,9 +48,12 @@ final class Redrives implements AutoCloseable {
     private static final String UPDATE =
             "update /*warren.*/redrives set sent = ?, handled = ?, status = ?, outcome = ?, updated_at = ? where id = ?";
 
+    /** The reason of a failure may be personal, so it is not copied from its dead letter. */
     private static final String SELECT = """
-            select id, by_whom, matching, sent, handled, status, outcome, started_at, updated_at
-            from /*warren.*/redrives where id = ?""";
+        select id, by_whom, matching, sent, handled, status, started_at, updated_at, outcome || coalesce((
+            select ': ' || reason from /*warren.*/dead_letters
+            where id = substring(outcome from 'dead letter ([0-9a-f-]{36}) failed again$')::uuid), '') as outcome
+        from /*warren.*/redrives where id = ?""";
 
     private final DeadLetters letters;
     private final DataSource database;
@@ -226,17 +230,21 @@ final class Redrives implements AutoCloseable {
             Instant until = clock.instant().plus(ANSWER);
             int failures = 0;
             while (true) {
-                for (UUID one : List.copyOf(open)) {
-                    DeadLetter letter = letters.find(one, 0);
-                    if (letter.status() == Status.PARKED) {
-                        open.remove(one);
+                Map<UUID, Status> statuses = letters.statuses(open);
+                var answered = open.stream()
+                        .filter(it -> statuses.get(it) != Status.REDRIVEN)
+                        .toList();
+                for (UUID one : answered) {
+                    if (statuses.get(one) == Status.PARKED) {
                         failures++;
-                        staysParked("dead letter %s failed again: %s".formatted(one, letter.reason()));
-                    } else if (letter.status() != Status.REDRIVEN) {
-                        open.remove(one);
+                        staysParked("dead letter %s failed again".formatted(one));
+                    } else if (statuses.containsKey(one)) {
                         handled++;
-                        keep(Redrive.Status.RUNNING, null);
                     }
+                }
+                if (open.removeAll(answered)) {
+                    until = clock.instant().plus(ANSWER);
+                    keep(Redrive.Status.RUNNING, null);
                 }
                 if (open.isEmpty()) {
                     return failures;

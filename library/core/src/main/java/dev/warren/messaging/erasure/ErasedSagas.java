@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Marks the saga instances of erased persons for deletion. */
 final class ErasedSagas {
@@ -24,6 +25,12 @@ final class ErasedSagas {
                    or (subject = any(?) and (saga, key) in (select * from unnest(?::text[], ?::text[])))
                 returning saga, key)
             update /*warren.*/warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
+
+    private static final String AUDITED = """
+        select id, subject, saga, key, null as data from /*warren.*/warren_saga_audit where subject = any(?) and key <> ''""";
+
+    private static final String CLEAR =
+            "update /*warren.*/warren_saga_audit set key = '', note = null where id = any(?)";
 
     private record Instance(String saga, String key) {}
 
@@ -43,6 +50,18 @@ final class ErasedSagas {
                 persons,
                 Sql.array("text", instances, Instance::saga),
                 Sql.array("text", instances, Instance::key));
+        // The audit log outlives its instances.
+        var entries = Sql.select(
+                        transaction,
+                        AUDITED,
+                        row -> within(scope, row).isPresent() ? Stream.of(row.number("id")) : Stream.<Long>empty(),
+                        persons)
+                .stream()
+                .flatMap(it -> it)
+                .toList();
+        if (!entries.isEmpty()) {
+            Sql.update(transaction, CLEAR, Sql.array("int8", entries, it -> it));
+        }
     }
 
     private static Optional<Instance> within(Privacy.Scope scope, Row row) throws SQLException {

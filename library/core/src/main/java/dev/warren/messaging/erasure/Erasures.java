@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import com.fasterxml.uuid.Generators;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
-import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.encoding.Encodings;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +13,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,73 +35,54 @@ public record Erasures(Privacy privacy) {
 
     /** Kept for good: a message that comes back months later must find it. */
     private static final String REMEMBER = """
-            insert into /*warren.*/erased_subjects (subject, erased_at) select *, ? from unnest(?::uuid[]) as ids order by 1
-            on conflict do nothing""";
+            insert into /*warren.*/erased_subjects (subject, erased_at) values (?, ?)
+            on conflict (subject) do update set erased_at = greatest(erased_subjects.erased_at, excluded.erased_at)""";
 
-    private static final int ROWS_AT_ONCE = 16;
-
-    /** The scope reads a message only for an id that was derived from a text (UUID version 3). */
-    private static final String LETTERS = """
-            select id, subject, type, handler, message_id, properties,
-                case when get_byte(uuid_send(subject), 6) >> 4 = 3 then body else '' end as body
-            from /*warren.*/dead_letters, unnest(?::uuid[]) as erased (subject)
-            where coalesce(type, '') <> all(?::text[])
-            and exists (
-                select from (values (subject::text), (upper(subject::text collate "C"))) as written (id)
-                where position(convert_to(written.id, 'UTF8') in body) > 0
-                   or position(convert_to(written.id, 'UTF8') in properties) > 0)""";
-
-    /** An operator's notes about a dead letter may be personal as well. */
-    private static final String FORGET = """
-            with forgotten as (delete from /*warren.*/dead_letters where id = any(?) returning id, message_id),
-            silenced as (
-                update /*warren.*/dead_letter_audit set note = null
-                where note is not null and dead_letter_id in (select id from forgotten))
-            insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
-            select id, message_id, 'ERASED', ?, ? from forgotten""";
-
-    private static final String ERASED = "select subject from /*warren.*/erased_subjects where subject = any(?)";
+    private static final String ERASED =
+            "select subject, erased_at from /*warren.*/erased_subjects where subject = any(?)";
 
     private static final String NOT_KEPT = """
             insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             values (?, ?, 'ERASED', ?, ?)""";
 
-    private record Letter(UUID id, String handler, String messageId, boolean isOrdered) {}
-
     /** From now on nothing that may hold personal data of the subjects is kept. */
     public void erase(Connection transaction, Collection<UUID> subjects, Instant now) throws SQLException {
+        erasePublished(transaction, subjects.stream().distinct().collect(Collectors.toMap(it -> it, it -> now)), now);
+    }
+
+    /** @param subjects each with the time at which its erasure was published */
+    @ApiStatus.Internal
+    public void erasePublished(Connection transaction, Map<UUID, Instant> subjects, Instant now) throws SQLException {
         if (subjects.isEmpty()) {
             return;
         }
-        var ids = Sql.ids(subjects);
-        var impersonal = new Sql.Values("text", privacy.impersonal().toArray());
-        Sql.update(transaction, REMEMBER, now, ids);
-        List<Letter> letters =
-                Sql.selectBytes(transaction, LETTERS, ROWS_AT_ONCE, this::letter, ids, impersonal).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
-        if (!letters.isEmpty()) {
-            Sql.update(
-                    transaction,
-                    FORGET,
-                    Sql.array("uuid", letters, Letter::id),
-                    privacy.erasedBy().orElseThrow(),
-                    now);
+        // In one order, so that two transactions cannot deadlock.
+        for (var subject : new TreeMap<>(subjects).entrySet()) {
+            Instant stated = subject.getValue();
+            Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now) ? stated : now;
+            Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt);
+            new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);
         }
-        for (Letter letter : letters) {
-            if (letter.isOrdered()) {
-                ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
-            }
-        }
-        ErasedSagas.expire(transaction, privacy.scope(), ids, now);
+        ErasedSagas.expire(transaction, privacy.scope(), Sql.ids(subjects.keySet()), now);
     }
 
-    private Optional<Letter> letter(Row row) throws SQLException {
-        byte[] properties = row.bytes("properties");
-        return privacy.scope().includesMessage(row.id("subject"), row.text("type"), properties, row.bytes("body"))
-                ? Optional.of(new Letter(
-                        row.id("id"), row.text("handler"), row.text("message_id"), ErasedEvents.isOrdered(properties)))
-                : Optional.empty();
+    /** Returns when each of these subjects was last erased, if it was. */
+    @ApiStatus.Internal
+    public static Map<UUID, Instant> times(Connection connection, Collection<UUID> subjects) throws SQLException {
+        return Sql.select(
+                        connection,
+                        ERASED,
+                        row -> Map.entry(row.id("subject"), row.time("erased_at")),
+                        Sql.ids(subjects))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns whether a message that contains an erased id is about the erased person. */
+    @ApiStatus.Internal
+    public boolean covers(UUID person, Instant erasedAt, @Nullable String type, byte[] properties, byte[] body) {
+        return privacy.scope().includesMessage(person, type, properties, body)
+                && !privacy.scope().isOfNewOwner(person, erasedAt, properties, body);
     }
 
     /**
@@ -131,8 +113,8 @@ public record Erasures(Privacy privacy) {
         if (privacy.erasedBy().isEmpty() || type != null && privacy.isImpersonal(type)) {
             return false;
         }
-        if (Sql.select(transaction, ERASED, row -> row.id("subject"), Sql.ids(ids(properties, body))).stream()
-                .noneMatch(person -> privacy.scope().includesMessage(person, type, properties, body))) {
+        if (times(transaction, ids(properties, body)).entrySet().stream()
+                .noneMatch(it -> covers(it.getKey(), it.getValue(), type, properties, body))) {
             return false;
         }
         UUID letter = Generators.timeBasedEpochGenerator().generate();

@@ -24,7 +24,7 @@ public final class StoredWork implements ProgressMonitor.Source {
                    where said_at <= ?) as kinds
              order by kind, said_at)
             union all
-            select 'HELD', min(held_at), '', '' from /*warren.*/held_events having count(*) > 0""";
+            (select 'HELD', held_at, '', '' from /*warren.*/held_events order by held_at limit 1)""";
 
     private final Participant service;
     private final DataSource database;

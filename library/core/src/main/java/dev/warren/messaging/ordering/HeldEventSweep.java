@@ -35,19 +35,24 @@ public final class HeldEventSweep {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final int PAGE = 200;
 
-    private static final String FIRST_IN_LINE = """
-            select message_id, waits_for, properties,
-                exists (select from /*warren.*/inbox where message_id = held.waits_for::uuid) as is_handled
-            from /*warren.*/held_events as held
-            where message_id > ? and not exists (select from /*warren.*/held_events where message_id = held.waits_for)
-            order by message_id limit\s""" + PAGE;
+    /** A round ends after this many pages on which it has released nothing. The next one continues there. */
+    private static final int FRUITLESS_PAGES = 10;
 
-    private record Held(String id, String waitsFor, BasicProperties properties, boolean isPredecessorHandled) {}
+    /** Scalar subqueries, because the planner may answer an {@code exists} by reading the whole table. */
+    private static final String NEXT_PAGE = """
+        select message_id, waits_for, case when is_behind is null then properties end as properties,
+               (select true from /*warren.*/inbox where message_id = held.waits_for::uuid) as is_handled
+        from (select *, (select true from /*warren.*/held_events where message_id = page.waits_for) as is_behind
+              from /*warren.*/held_events as page where message_id > ? order by message_id limit %s) as held
+        order by message_id""".formatted(PAGE);
+
+    private record Held(String waitsFor, BasicProperties properties, boolean isPredecessorHandled) {}
 
     private final Participant service;
     private final DataSource database;
     private final Consumer<List<Message>> relay;
     private final ProblemLog problems = new ProblemLog(log);
+    private String after = "";
 
     public HeldEventSweep(Participant service, DataSource database, Consumer<List<Message>> relay) {
         this.service = service;
@@ -71,26 +76,29 @@ public final class HeldEventSweep {
     }
 
     public void runOnce(Instant now) throws SQLException {
-        String after = "";
-        List<Held> page;
+        int fruitless = 0;
         do {
-            page = Sql.select(
+            var firstInLine = new ArrayList<Held>();
+            List<String> page = Sql.select(
                     database,
-                    FIRST_IN_LINE,
-                    row -> new Held(
-                            row.text("message_id"),
-                            row.text("waits_for"),
-                            WireProperties.read(row.bytes("properties")),
-                            row.flag("is_handled")),
+                    NEXT_PAGE,
+                    row -> {
+                        byte[] properties = row.columns().getBytes("properties");
+                        if (properties != null) {
+                            firstInLine.add(new Held(
+                                    row.text("waits_for"), WireProperties.read(properties), row.flag("is_handled")));
+                        }
+                        return row.text("message_id");
+                    },
                     after);
-            if (!page.isEmpty()) {
-                release(page, now);
-                after = page.getLast().id();
-            }
-        } while (page.size() == PAGE);
+            after = page.size() == PAGE ? page.getLast() : "";
+            fruitless += !firstInLine.isEmpty() && release(firstInLine, now) ? 0 : 1;
+        } while (!after.isEmpty() && fruitless < FRUITLESS_PAGES);
     }
 
-    private void release(List<Held> page, Instant now) throws SQLException {
+    /** Returns whether it has released any. */
+    private boolean release(List<Held> page, Instant now) throws SQLException {
+        boolean hasReleased = false;
         var types = Sql.transact(database, Turns::types);
         var missing = new ArrayList<UUID>();
         for (Held held : page) {
@@ -123,6 +131,7 @@ public final class HeldEventSweep {
             });
             if (!released.isEmpty()) {
                 relay.accept(released);
+                hasReleased = true;
                 if (isExpired && !held.isPredecessorHandled()) {
                     missing.add(awaited.orElseThrow().id());
                 }
@@ -135,5 +144,6 @@ public final class HeldEventSweep {
                     Turns.REMEMBERED.toDays(),
                     missing);
         }
+        return hasReleased;
     }
 }

@@ -26,7 +26,7 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
     /** Returns when the event was published or became due, whichever is later, or null. */
     @Nullable
     Instant time() {
-        Instant stated = statedTime();
+        Instant stated = statedTime(entry);
         if (stated == null || id.version() != 7) {
             return stated;
         }
@@ -45,7 +45,7 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
         return uuid(Headers.text(entry.properties(), "cloudEvents:causationid"));
     }
 
-    private @Nullable Instant statedTime() {
+    static @Nullable Instant statedTime(Delivery entry) {
         Date timestamp = entry.properties().getTimestamp();
         return event(entry)
                 .map(CloudEvent::getTime)

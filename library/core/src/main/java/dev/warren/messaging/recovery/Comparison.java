@@ -3,6 +3,7 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.Privacy;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Replays;
 import dev.warren.messaging.instances.Declared;
@@ -19,7 +20,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,7 @@ final class Comparison {
     private final KnownEvents known;
     private final Map<String, List<Subscriber>> byType;
     private final Map<Subscriber, Instant> since = new HashMap<>();
-    private final Set<UUID> erasedInJournal = new HashSet<>();
+    private final Map<UUID, Instant> erasedInJournal = new HashMap<>();
     private final LinkedHashSet<UUID> reported = new LinkedHashSet<>();
     private final @Nullable UndoneWork undone;
     private final Tally tally = new Tally();
@@ -212,7 +213,9 @@ final class Comparison {
         try (var scan = new JournalScan(context.broker(), start, part.end())) {
             for (Delivery entry = scan.next(); entry != null; entry = scan.next()) {
                 if (privacy.endsWith(entry.envelope().getRoutingKey())) {
-                    Candidate.subject(entry).ifPresent(erasedInJournal::add);
+                    Instant time = Objects.requireNonNullElse(Candidate.statedTime(entry), Instant.MAX);
+                    Candidate.subject(entry)
+                            .ifPresent(it -> erasedInJournal.merge(it, time, BinaryOperator.maxBy(Instant::compareTo)));
                 }
             }
         }
@@ -236,10 +239,24 @@ final class Comparison {
         return true;
     }
 
+    private boolean isErased(Candidate event, Map<UUID, Instant> erasures) {
+        UUID person = person(event).orElse(null);
+        Instant time = person == null ? null : erasures.get(person);
+        return person != null
+                && time != null
+                && new Erasures(privacy)
+                        .covers(
+                                person,
+                                time,
+                                event.subscriber().type(),
+                                WireProperties.write(event.entry().properties()),
+                                event.entry().body());
+    }
+
     private Batch compare(List<Candidate> candidates, long offset) throws SQLException {
         List<Candidate> absent = known.remove(candidates);
-        Set<UUID> erased = new HashSet<>(
-                known.erased(absent.stream().flatMap(it -> person(it).stream()).toList()));
+        Map<UUID, Instant> erased =
+                known.erased(absent.stream().flatMap(it -> person(it).stream()).toList());
         if (undone != null) {
             undone.read(candidates, absent);
         }
@@ -257,15 +274,7 @@ final class Comparison {
             } else if (Replays.run(it.entry().properties()).isPresent()) {
                 // Sagas and deciders with effects ignore these without an inbox row.
                 tally.skipped(Tally.Skipped.REPLAYED);
-            } else if (person(it)
-                    .filter(person -> erased.contains(person) || erasedInJournal.contains(person))
-                    .filter(person -> privacy.scope()
-                            .includesMessage(
-                                    person,
-                                    it.subscriber().type(),
-                                    WireProperties.write(it.entry().properties()),
-                                    it.entry().body()))
-                    .isPresent()) {
+            } else if (isErased(it, erased) || isErased(it, erasedInJournal)) {
                 tally.skipped(Tally.Skipped.ERASED);
                 batch.omitted().add(it);
             } else {

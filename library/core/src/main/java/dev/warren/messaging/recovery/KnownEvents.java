@@ -3,13 +3,16 @@ package dev.warren.messaging.recovery;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.inbox.Recipient;
 import dev.warren.messaging.outbox.WireProperties;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -90,10 +93,7 @@ final class KnownEvents {
         return letter.handler() == null || letter.handler().equals(recipient.label());
     }
 
-    List<UUID> erased(Collection<UUID> subjects) throws SQLException {
-        String query = "select subject from /*warren.*/erased_subjects where subject = any(?)";
-        return subjects.isEmpty()
-                ? List.of()
-                : Sql.select(database, query, row -> row.id("subject"), Sql.ids(subjects));
+    Map<UUID, Instant> erased(Collection<UUID> subjects) throws SQLException {
+        return subjects.isEmpty() ? Map.of() : Sql.transact(database, it -> Erasures.times(it, subjects));
     }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the outbox rows that hold the next occurrences of recurring events. The caller owns the transaction. */
 final class RepeatRows {
 
+    static final String IS_RECURRING = "get_byte(uuid_send(id), 6) >> 4 = 3";
+
     private static final String NAME = "warren-repeat";
     private static final String INSTANCE_START = "warren-repeat-instance-start";
 
@@ -28,8 +30,8 @@ final class RepeatRows {
      */
     private static final String SELECT = """
             select id, properties, said_at from /*warren.*/outbox
-            where said_at > ? and get_byte(uuid_send(id), 6) >> 4 = 3
-            order by said_at, id for update""";
+            where said_at > ? and %s
+            order by said_at, id for update""".formatted(IS_RECURRING);
 
     /**
      * An occurrence in the outbox.

@@ -32,6 +32,9 @@ public final class Repeats implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Repeats.class);
 
+    /** The index on the outbox with which a check skips the delayed events. */
+    public static final String INDEX = "(said_at) where " + RepeatRows.IS_RECURRING;
+
     /** The clock may be adjusted, and an instance of an older release may store rows. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 

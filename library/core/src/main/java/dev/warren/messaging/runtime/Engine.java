@@ -18,6 +18,7 @@ import dev.warren.messaging.handlers.HandlerSettings;
 import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.HealthSettings;
 import dev.warren.messaging.health.ProgressMonitor;
+import dev.warren.messaging.migrations.LargeTableIndexes;
 import dev.warren.messaging.recovery.RecoverySettings;
 import dev.warren.messaging.recovery.Subscriber;
 import dev.warren.messaging.requests.RequestSettings;
@@ -70,6 +71,7 @@ public final class Engine {
     final RequestSettings requestSettings;
     final TopologySettings topology;
     final Cleaner cleaner;
+    private final LargeTableIndexes indexes;
     private final MessagingConfiguration configuration;
     private final Dependencies dependencies;
     private final ProgressMonitor progress;
@@ -95,6 +97,7 @@ public final class Engine {
         topology = Settings.read(TopologySettings.class, settings);
         progress = new ProgressMonitor(
                 Settings.read(HealthSettings.class, settings).stallThreshold());
+        indexes = new LargeTableIndexes(dependencies.database(), configuration.migrations());
         cleaner = new Cleaner(
                 dependencies.database(),
                 Stream.concat(retention.tables().stream(), given.aged().stream())
@@ -190,5 +193,9 @@ public final class Engine {
 
     public Lifecycle lifecycle() {
         return lifecycle;
+    }
+
+    public LargeTableIndexes indexes() {
+        return indexes;
     }
 }

@@ -264,6 +264,7 @@ public final class RunningService {
         lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), runtime::isAtRest), clock::close);
         lifecycle.start(Phase.MAINTENANCE, instances::start, instances::close);
         lifecycle.start(Phase.MAINTENANCE, gaps::start, gaps::close);
+        lifecycle.start(Phase.MAINTENANCE, engine.indexes()::start, engine.indexes()::close);
         lifecycle.start(Phase.MAINTENANCE, retryQueues::start, retryQueues::close);
         lifecycle.start(
                 Phase.MAINTENANCE, () -> deadLetters.start(links.consuming(), runtime::isAtRest), deadLetters::close);
@@ -344,6 +345,7 @@ public final class RunningService {
         engine.progress().describe(details);
         details.put("clock", Objects.requireNonNullElse(dependencies.clock().trouble(), "up"));
         details.put("deadLetters", deadLetters.parked());
+        deadLetters.unfinishedErasures().ifPresent(it -> details.put("erasures", it));
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
         gaps.describe(details);
         unconsumed.describe(details);

@@ -1,6 +1,7 @@
 package dev.warren.saga.store;
 
 import dev.warren.messaging.States;
+import dev.warren.messaging.database.GaugeCount;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
@@ -27,13 +28,14 @@ final class SagaMeters {
     private static final Duration PARKED_INTERVAL = Duration.ofSeconds(5);
 
     private static final String PARKED = """
-            select name, (select count(*) from /*warren.*/warren_sagas
-                          where saga = name and status = 'PARKED' and step is not null) as parked
-            from unnest(?::text[]) as name""";
+            select name, (select count(*) from (
+                select from /*warren.*/warren_sagas where saga = name and status = 'PARKED' and step is not null
+                order by step limit %s) as found) as parked
+            from unnest(?::text[]) as name""".formatted(GaugeCount.MOST);
 
     private final MeterRegistry registry;
     private final Map<String, Long> parked = new ConcurrentHashMap<>();
-    private volatile long nextCount = System.nanoTime();
+    private final GaugeCount gauge = new GaugeCount();
 
     SagaMeters(Set<String> sagas, MeterRegistry registry) {
         this.registry = registry;
@@ -86,6 +88,7 @@ final class SagaMeters {
             state.steps().forEach((name, step) -> {
                 if (step.status() == StepState.Status.RUNNING
                         && step.problem() != null
+                        && step.due() != null
                         && earlier.step(name).problem() == null) {
                     log.warn(
                             "Step {} of saga {} has no answer. The instance has sent its pivot, so the step is retried"
@@ -99,11 +102,11 @@ final class SagaMeters {
 
     /** Refreshes the gauge now and then, so that a scrape never waits for the database. */
     void countParked(Connection connection) throws SQLException {
-        if (System.nanoTime() - nextCount >= 0) {
-            nextCount = System.nanoTime() + PARKED_INTERVAL.toNanos();
+        if (gauge.isDue()) {
             var names = new Sql.Values("text", parked.keySet().toArray());
             Sql.select(connection, PARKED, row -> Map.entry(row.text("name"), row.number("parked")), names)
                     .forEach(it -> parked.put(it.getKey(), it.getValue()));
+            gauge.counted(parked.values().stream().mapToLong(it -> it).sum(), PARKED_INTERVAL);
         }
     }
 }

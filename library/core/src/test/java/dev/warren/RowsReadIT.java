@@ -1,0 +1,146 @@
+package dev.warren;
+
+import static dev.warren.Orders.PAY;
+import static dev.warren.Orders.awaitPosition;
+import static dev.warren.Orders.saga;
+import static dev.warren.Orders.service;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.Orders.Charge;
+import dev.warren.Orders.Charged;
+import dev.warren.Orders.Order;
+import dev.warren.Orders.Refunded;
+import dev.warren.Workshop.Job;
+import dev.warren.Workshop.Note;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaDefinition;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An idle period and a short workload read no more rows from full tables than from empty ones, apart from samples. */
+@Tag("slow")
+class RowsReadIT {
+
+    @AutoClose
+    private final Workshop workshop = new Workshop();
+
+    RowsReadIT() throws SQLException {}
+
+    private static final int ROWS = 100_000;
+
+    /** Longer than the ten seconds of most periodic jobs. The test shortens the other intervals. */
+    private static final Duration IDLE = ofSeconds(12);
+
+    /** The planner reads the ends of an index, and the number of polls varies. */
+    private static final long NOISE = 1_000;
+
+    /** How many rows the samples that the manual states can read in thirty seconds. */
+    private static final Map<String, Integer> SAMPLES =
+            Map.of("dead_letters", 20_000, "warren_sagas", 10_000, "held_events", 12_000);
+
+    private static final String READ = """
+        select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
+        from pg_stat_user_tables as t""";
+
+    @Event("workshop.person-erased.v1")
+    record PersonErased(UUID person) {}
+
+    private final SagaDefinition<Order> order = saga("order")
+            .startsOn(Job.class, it -> new Order(it.name(), null))
+            .step(
+                    "pay",
+                    s -> s.publish(Charge.class, it -> new Charge(it.id(), ""))
+                            .completesOn(Charged.class)
+                            .timeout(ofHours(1)))
+            .step("call", s -> s.call(PAY, it -> it).timeout(ofHours(1)))
+            .sleep("rest", ofMillis(1));
+
+    private Warren startService() throws InterruptedException {
+        return workshop.start(service(workshop, order)
+                .publishes(PersonErased.class)
+                .erasesSubjectOn(PersonErased.class)
+                .set("messaging.retention.interval", ofSeconds(2))
+                .set("messaging.health.stall-threshold", ofSeconds(10))
+                .recurring("tick", now -> now.plusSeconds(3), time -> new Refunded("tick"))
+                .effect(PAY, (it, key) -> {})
+                .on(Charge.class, (it, transaction) -> transaction.publish(new Charged(it.order(), "")))
+                .on(Workshop.Step.class, (it, transaction) -> Workshop.store(transaction, it.toString()))
+                .on(Note.class, (it, transaction) -> {
+                    throw new NonRetryableException("always");
+                }));
+    }
+
+    @Test
+    void no_periodic_or_per_message_statement_reads_a_whole_table() throws Exception {
+        assertThat(Stream.concat(FullTables.names().stream(), FullTables.BOUNDED.stream()))
+                .as("each table is filled or bounded")
+                .containsExactlyInAnyOrderElementsOf(Schema.TABLES);
+        Map<String, Long> empty;
+        try (Warren warren = startService()) {
+            empty = measure(warren, "empty");
+        }
+        for (String table : FullTables.names()) {
+            FullTables.fill(workshop.database, table, ROWS);
+        }
+        Warren warren = startService();
+        await().until(() -> workshop.texts(
+                                "select 1 from pg_index where indisvalid and indexrelid::regclass::text ~ '%s'"
+                                        .formatted(
+                                                "_finished|_recurring|audit_by_subject|(held_events|suspects|redrives)_by_time"))
+                        .size()
+                == 6);
+        long began = System.nanoTime();
+        Map<String, Long> full = measure(warren, "full");
+        long periods = 1 + Duration.ofNanos(System.nanoTime() - began).toSeconds() / 30;
+
+        FullTables.names()
+                .forEach(it ->
+                        System.out.printf("Rows read from %s: %s empty, %s full%n", it, empty.get(it), full.get(it)));
+        assertThat(FullTables.names())
+                .allSatisfy(it -> assertThat(full.get(it))
+                        .as(it)
+                        .isLessThan(2 * empty.get(it) + periods * (NOISE + SAMPLES.getOrDefault(it, 0))));
+    }
+
+    private Map<String, Long> measure(Warren warren, String run) throws Exception {
+        Map<String, Long> before = rowsRead();
+        Instant end = Instant.now().plus(IDLE);
+        await().until(() -> Instant.now().isAfter(end));
+        int handled = workshop.done().size();
+        for (int i = 0; i < 10; i++) {
+            workshop.publish(new Job(run + i), new Workshop.Step(run, i), new Note(run + i));
+        }
+        await().until(() -> workshop.done().size() == handled + 10);
+        awaitPosition(warren, "order", run + 9, "COMPLETED");
+        var read = new HashMap<>(rowsRead());
+        read.replaceAll((table, rows) -> rows - before.get(table));
+        return read;
+    }
+
+    /** A session reports its statistics when it ends. */
+    private Map<String, Long> rowsRead() throws SQLException {
+        String now = workshop.texts("select now()").getFirst();
+        workshop.database.getHikariPoolMXBean().softEvictConnections();
+        await().until(() -> workshop.texts(
+                        "select pid from pg_stat_activity where datname = current_database() and backend_start < '%s'"
+                                .formatted(now))
+                .isEmpty());
+        return Sql.select(workshop.database, READ, row -> Map.entry(row.text("relname"), row.number("rows"))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.warren.messaging.tally;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.messaging.Participant;
+import dev.warren.messaging.Privacy;
+import dev.warren.messaging.database.RuntimeTables;
+import dev.warren.messaging.deadletters.DeadLetters;
+import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.deadletters.Redrive;
+import dev.warren.messaging.outbox.WireProperties;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The test plays a handler whose calls take 40 seconds each. */
+@Tag("slow")
+class SlowRedriveIT {
+
+    @AutoClose
+    private final RuntimeTables tables = new RuntimeTables();
+
+    private final ShiftedClock clock = new ShiftedClock();
+
+    @Test
+    void a_bulk_redrive_continues_while_messages_are_handled_and_stops_when_none_is() throws Exception {
+        tables.run("""
+        insert into dead_letters select id, id, '', 'a.b.v1', '', 'slow', 1, now(), now(), 'PARKED', 1, ?, ''
+        from (select gen_random_uuid() as id from generate_series(1, 6)) as ids""", WireProperties.write(new BasicProperties()));
+        try (var letters = new DeadLetters(
+                new Participant("slow", "a", Set.of()),
+                tables.database,
+                sent -> {},
+                unused -> CompletableFuture.completedFuture(List.of()),
+                new DeadLetters.Settings(Duration.ofDays(30), 50, Privacy.NONE),
+                clock)) {
+            UUID id = letters.redrive(Filter.PARKED, false, "operator").id();
+            for (int handled : List.of(1, 2, 3, 4, 5)) {
+                await().until(() -> letters.findRedrive(id).sent() == (handled == 1 ? 1 : 6));
+                clock.advance(Duration.ofSeconds(40));
+                tables.run("insert into inbox select id, now() from dead_letters where status = 'REDRIVEN' limit 1");
+                await().until(() -> letters.findRedrive(id).handled() == handled);
+            }
+            assertThat(letters.findRedrive(id).status()).isEqualTo(Redrive.Status.RUNNING);
+
+            clock.advance(Duration.ofSeconds(61));
+
+            await().untilAsserted(() -> assertThat(letters.findRedrive(id).outcome())
+                    .contains("1 messages were neither handled nor parked"));
+        }
+    }
+}

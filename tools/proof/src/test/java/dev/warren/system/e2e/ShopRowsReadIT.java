@@ -1,0 +1,110 @@
+package dev.warren.system.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.database.Sql;
+import dev.warren.system.load.Edge;
+import dev.warren.system.load.Orders;
+import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.Site;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An idle period and some orders read no more rows from the shop's tables when each of them has 100,000. */
+@Tag("slow")
+class ShopRowsReadIT {
+
+    /** A session reports its statistics at the latest after ten idle seconds. */
+    private static final Duration IDLE = Duration.ofSeconds(12);
+
+    /** The planner reads the ends of an index, and the number of polls varies. */
+    private static final long NOISE = 2_000;
+
+    private static final String READ = """
+        select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
+        from pg_stat_user_tables as t where relname <> all(?) and relname not like '%history'""";
+
+    /** Creates an insert that copies a row under new ids, and makes up the required values if the table is empty. */
+    private static final String FILL = """
+        select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id'
+                      ' from generate_series(1, 100000) as n) as new left join (table %1$s limit 1) as old on true',
+                      attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
+            when atttypid = 'uuid'::regtype or attname in ('key', 'key_hash', 'reference', 'sku') then 'new.id'
+            when not attnotnull then format('old.%I', attname)
+            else format('coalesce(old.%I, %L)', attname, case typcategory
+                when 'N' then '1' when 'D' then 'now' when 'A' then '{}' when 'B' then 'false' else 'EUR' end) end, ',')) as sql
+        from pg_attribute join pg_type on pg_type.oid = atttypid
+        where attrelid = ?::regclass and attnum > 0 and attidentity = '' group by attrelid""";
+
+    private record Table(String service, String name) {}
+
+    @Test
+    void no_periodic_or_per_order_statement_reads_a_whole_table() throws Exception {
+        try (var rig = Rig.at(Site.ofTest("rows-read").with(Map.of("MESSAGING_RETENTION_INTERVAL", "3s")))
+                .start()) {
+            Map<Table, Long> empty = measure(rig);
+            for (Table table : empty.keySet()) {
+                try (var connection = rig.database().connect(table.service());
+                        var statement = connection.createStatement()) {
+                    String insert = Sql.select(connection, FILL, row -> row.text("sql"), table.name())
+                            .getFirst();
+                    statement.execute("set statement_timeout = 0; " + insert + "; analyze " + table.name());
+                }
+            }
+            Map<Table, Long> full = measure(rig);
+
+            full.forEach((table, rows) ->
+                    System.out.printf("Rows read from %s: %s empty, %s full%n", table.name(), empty.get(table), rows));
+            assertThat(full.get(new Table("order-service", "orders"))).isPositive();
+            assertThat(full)
+                    .allSatisfy((table, rows) ->
+                            assertThat(rows).as(table.name()).isLessThan(2 * empty.get(table) + NOISE));
+        }
+    }
+
+    private static Map<Table, Long> measure(Rig rig) throws Exception {
+        Map<Table, Long> before = rowsRead(rig);
+        String user = rig.edge("user-service")
+                .post("/users", Orders.user("Ada", UUID.randomUUID() + "@example.com", "100.00"))
+                .expect(201)
+                .get("id")
+                .asText();
+        Edge orders = rig.edge("order-service");
+        for (int i = 0; i < 10; i++) {
+            String id = orders.post("/orders", Orders.order(user, "book", 1, "1.00", "pm_card_visa"))
+                    .expect(202)
+                    .get("id")
+                    .asText();
+            await().until(() ->
+                    orders.read("/orders/" + id).get("status").asText().equals("CONFIRMED"));
+        }
+        Instant end = Instant.now().plus(IDLE);
+        await().until(() -> Instant.now().isAfter(end));
+        Map<Table, Long> read = rowsRead(rig);
+        read.replaceAll((table, rows) -> rows - before.get(table));
+        return read;
+    }
+
+    private static Map<Table, Long> rowsRead(Rig rig) throws SQLException {
+        var read = new HashMap<Table, Long>();
+        for (String service : rig.names()) {
+            try (var connection = rig.database().connect(service)) {
+                Sql.select(
+                                connection,
+                                READ,
+                                row -> Map.entry(new Table(service, row.text("relname")), row.number("rows")),
+                                new Sql.Values("text", Schema.TABLES.toArray()))
+                        .forEach(it -> read.put(it.getKey(), it.getValue()));
+            }
+        }
+        return read;
+    }
+}
