@@ -94,6 +94,11 @@ record ErasureScope(
         return model == null ? !isComplete && !NUMBER.matcher(key).matches() : names(model, data, person);
     }
 
+    @Override
+    public boolean includesAudit(UUID person, String saga, String key) {
+        return namingPerson.containsKey(saga) || includesSaga(person, saga, key, null);
+    }
+
     /** An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data can tell. */
     private <T> boolean names(SagaModel<T> saga, @Nullable String data, UUID person) {
         try {

@@ -42,7 +42,8 @@ class CompleteErasureIT {
     @Event("workshop.joined.v1")
     record Joined(String address, String name) {}
 
-    private final SagaDefinition<Order> welcome = saga("welcome").sleep("wait", ofDays(1));
+    private final SagaDefinition<Order> welcome =
+            saga("welcome").sleep("wait", ofDays(1)).erasedWith(Order::id);
 
     private WarrenBuilder members() {
         return service(workshop, welcome)

@@ -112,6 +112,15 @@ class LateMessagesIT {
     }
 
     @Test
+    void a_late_reply_ends_the_saga_before_the_messages_that_follow_it() throws Exception {
+        Warren warren = run(
+                POLL.step("paid", s -> s.completesOn(Charged.class).noTimeout()).updatesOn(Vote.class, Poll::with),
+                Stream.of(new Vote("p", 1), new Charged("p", ""), new Vote("p", 2), new Declined("p")));
+
+        assertThat(awaitPosition(warren, "poll", "p", "COMPLETED").data()).contains("[0,1]");
+    }
+
+    @Test
     void a_late_update_that_contradicts_the_next_step_becomes_a_dead_letter() throws Exception {
         run(
                 POLL.sleepUntil("grace", it -> it.closes().plusMillis(1))

@@ -48,6 +48,11 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
         default boolean includesSaga(UUID person, String saga, String key, @Nullable String data) {
             return true;
         }
+
+        /** For an entry of the audit log, whose instance may be deleted. */
+        default boolean includesAudit(UUID person, String saga, String key) {
+            return true;
+        }
     }
 
     /** Declares that no event contains personal data. */

@@ -7,11 +7,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The updates and cancellations that were published after the end of a sleep whose timer still waits for earlier messages.
+ * The messages that were published after the end of a sleep whose timer still waits for earlier messages.
  * The instance keeps them, because they would lose their order if they were postponed. Each is stored like one of
  * {@link Updates}, with its time and a cancellation's reason in the place of the problem.
  */
-record LateMessages<T>(Instance<T> saga) {
+record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
+
+    interface Receiver {
+        void receive(Object event) throws Transition.RejectedException;
+    }
 
     /** Above the numbers of the other kept updates. */
     private static final int FIRST_NUMBER = 501;
@@ -33,16 +37,16 @@ record LateMessages<T>(Instance<T> saga) {
         return kept().stream().map(this::publishedAt).reduce(time, (a, b) -> a.isAfter(b) ? a : b);
     }
 
-    void keepUpdate(Object event, Instant publishedAt) throws Transition.RejectedException {
+    void keepEvent(Object event, Instant publishedAt) throws Transition.RejectedException {
         if (kept().size() >= Updates.MOST_KEPT) {
-            throw new Transition.RejectedException("keeps no further update until its sleep has ended");
+            throw new Transition.RejectedException("keeps no further event until its sleep has ended");
         }
         keep(StepState.PENDING.withReply(event).withProblem(publishedAt.toString()));
     }
 
     /** Only the earliest cancellation can have an effect. */
     void keepCancellation(String reason, Instant publishedAt) {
-        var others = saga.names(StepNames::isLateCancellation);
+        var others = kept().stream().filter(it -> saga.get(it).reply() == null).toList();
         if (others.stream().allMatch(it -> publishedAt(it).isAfter(publishedAt))) {
             others.forEach(saga::forget);
             keep(StepState.PENDING.withProblem(publishedAt + " " + reason));
@@ -54,36 +58,43 @@ record LateMessages<T>(Instance<T> saga) {
         all.add(message);
         kept().forEach(saga::forget);
         for (int i = 0; i < all.size(); i++) {
-            Object update = all.get(i).reply();
+            Object event = all.get(i).reply();
             saga.set(
-                    update == null
-                            ? StepNames.lateCancellation(FIRST_NUMBER + i)
-                            : StepNames.earlyUpdate(FIRST_NUMBER + i, update.getClass()),
+                    event != null && isUpdate(event)
+                            ? StepNames.earlyUpdate(FIRST_NUMBER + i, event.getClass())
+                            : StepNames.lateMessage(FIRST_NUMBER + i),
                     all.get(i));
         }
     }
 
     /** Applies those that no longer follow a running sleep, each as if it had arrived now. */
-    void apply(Transition<T> transition) {
+    void apply(Transition<T> transition, Receiver receiver) {
         for (String name = next(); name != null; name = next()) {
-            Object update = saga.get(name).reply();
+            Object event = saga.get(name).reply();
             String[] timeAndReason = timeAndReason(name);
             saga.occurredAt = publishedAt(name);
             saga.forget(name);
             saga.open();
-            if (update == null) {
+            if (event == null) {
                 transition.cancel(timeAndReason[1]);
             } else {
-                update(transition, update);
+                deliver(transition, receiver, event);
             }
             transition.progress().advance();
         }
     }
 
-    private void update(Transition<T> transition, Object event) {
+    private boolean isUpdate(Object event) {
+        return model.updates().containsKey(event.getClass());
+    }
+
+    private void deliver(Transition<T> transition, Receiver receiver, Object event) {
         try {
-            transition.update(event);
+            receiver.receive(event);
         } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
+            if (!isUpdate(event)) {
+                throw new IllegalStateException(e);
+            }
             saga.execution.lateUpdateFailed(event, e);
             transition.progress().updates().append(event);
         }
@@ -100,7 +111,7 @@ record LateMessages<T>(Instance<T> saga) {
 
     private List<String> kept() {
         return saga.names(it -> saga.get(it).problem() != null
-                && (StepNames.isLateCancellation(it) || StepNames.eventOfEarlyUpdate(it) != null));
+                && (StepNames.isLateMessage(it) || StepNames.eventOfEarlyUpdate(it) != null));
     }
 
     private Instant publishedAt(String name) {

@@ -183,12 +183,12 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         Object event = message instanceof Received it
                 ? it.event()
                 : message instanceof SagaInput.StartedBy it ? it.event() : null;
-        if ((event == null && !(message instanceof Cancel))
+        if ((event == null ? !(message instanceof Cancel) : isShared(event.getClass()))
                 || (model.updates().isEmpty() && model.cancellations().isEmpty())) {
             return Optional.of(decide(state, message, now, execution));
         }
         var saga = new Instance<>(occurrences, message.key(), state, now, execution);
-        var late = new LateMessages<>(saga);
+        var late = new LateMessages<>(model, saga);
         Instant time = isOrdered ? late.notBeforeKept(saga.occurredAt) : saga.occurredAt;
         if (late.sleepBefore(time) == null) {
             return Optional.of(decide(state, message, now, execution));
@@ -196,15 +196,13 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         if (message instanceof Cancel it) {
             return Optional.of(change(saga, transition -> late.keepCancellation(it.reason(), time)));
         }
-        // A reply is postponed, because it would complete its step before the late messages are applied.
         return Optional.ofNullable(event)
-                .filter(it -> model.updates().containsKey(it.getClass()))
-                .map(it -> change(saga, transition -> late.keepUpdate(it, time)))
+                .map(it -> change(saga, transition -> late.keepEvent(it, time)))
                 .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
                         && canApply(message.key(), kept.state(), time, now, execution));
     }
 
-    /** An update that will fail is not kept, because only a message can be retried or become a dead letter. */
+    /** An event that will fail is not kept, because only a message can be retried or become a dead letter. */
     private boolean canApply(String key, SagaState<T> state, Instant publishedAt, Instant now, Execution<T> real) {
         var trial = new Execution<T>() {
             @Override
@@ -221,8 +219,8 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                 state.sequence());
         for (int i = 0; i < MOST_SLEEPS_TRIED; i++) {
             SagaState<T> before = copy;
-            String sleep =
-                    new LateMessages<>(new Instance<>(occurrences, key, before, now, trial)).sleepBefore(publishedAt);
+            String sleep = new LateMessages<>(model, new Instance<>(occurrences, key, before, now, trial))
+                    .sleepBefore(publishedAt);
             if (sleep == null) {
                 return true;
             }
@@ -243,7 +241,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             return Decision.reject("Saga %s %s".formatted(model.name(), e.getMessage()));
         }
         transition.progress().advance();
-        new LateMessages<>(saga).apply(transition);
+        new LateMessages<>(model, saga).apply(transition, event -> receive(transition, event));
         return saga.decision();
     }
 

@@ -59,13 +59,13 @@ public final class StepNames {
         return String.format(Locale.ROOT, "(update %03d %s)", number, event.getSimpleName());
     }
 
-    /** It sorts among the updates. Earlier versions of Warren refuse this name, and so cannot drop the cancellation. */
-    public static String lateCancellation(int number) {
-        return String.format(Locale.ROOT, "(update %03d) cancellation", number);
+    /** A cancellation or reply that sorts among the updates. Earlier versions of Warren refuse the name, and so cannot drop it. */
+    public static String lateMessage(int number) {
+        return String.format(Locale.ROOT, "(update %03d) late", number);
     }
 
-    public static boolean isLateCancellation(String name) {
-        return name.endsWith(") cancellation");
+    public static boolean isLateMessage(String name) {
+        return name.endsWith(") late");
     }
 
     /** Returns the name of the same early update after its class has changed. */

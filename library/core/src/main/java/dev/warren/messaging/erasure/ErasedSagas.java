@@ -27,7 +27,7 @@ final class ErasedSagas {
             update /*warren.*/warren_saga_audit set key = '', note = null where (saga, key) in (select * from expired)""";
 
     private static final String AUDITED = """
-        select id, subject, saga, key, null as data from /*warren.*/warren_saga_audit where subject = any(?) and key <> ''""";
+        select id, subject, saga, key from /*warren.*/warren_saga_audit where subject = any(?) and key <> ''""";
 
     private static final String CLEAR =
             "update /*warren.*/warren_saga_audit set key = '', note = null where id = any(?)";
@@ -54,7 +54,9 @@ final class ErasedSagas {
         var entries = Sql.select(
                         transaction,
                         AUDITED,
-                        row -> within(scope, row).isPresent() ? Stream.of(row.number("id")) : Stream.<Long>empty(),
+                        row -> scope.includesAudit(row.id("subject"), row.text("saga"), row.text("key"))
+                                ? Stream.of(row.number("id"))
+                                : Stream.<Long>empty(),
                         persons)
                 .stream()
                 .flatMap(it -> it)

@@ -100,6 +100,9 @@ record KeptEvents(SagaModel<?> model, DataFormat<?> data, EventTypes types) {
     }
 
     private Stream<Class<?>> expected(String step) {
+        if (StepNames.isLateMessage(step)) {
+            return model.steps().stream().flatMap(Step::replies);
+        }
         return StepNames.eventOfEarlyUpdate(step) != null
                 ? model.updates().keySet().stream()
                 : model.steps().stream()

@@ -101,7 +101,7 @@ final class StateFormat<T> {
     private static boolean needsNewestFormat(SagaState<?> saga) {
         for (var entry : saga.steps().entrySet()) {
             if (!entry.getValue().snapshots().equals(StepState.Snapshots.NONE)
-                    || StepNames.isLateCancellation(entry.getKey())
+                    || StepNames.isLateMessage(entry.getKey())
                     || (saga.status().isActive() && StepNames.eventOfEarlyUpdate(entry.getKey()) != null)) {
                 return true;
             }
@@ -169,8 +169,8 @@ final class StateFormat<T> {
                         ? states
                         : reminders.computeIfAbsent(StepNames.base(stored.getKey()), it -> new HashMap<>());
                 target.put(name, read(kept.read(name, stored.getValue(), status), stored.getValue(), snapshots));
-            } else if (name.equals(SagaState.END) || StepNames.isLateCancellation(name)) {
-                states.put(name, read(null, stored.getValue(), snapshots));
+            } else if (name.equals(SagaState.END) || StepNames.isLateMessage(name)) {
+                states.put(name, read(kept.read(name, stored.getValue(), status), stored.getValue(), snapshots));
             } else if (update != null) {
                 Object event = kept.read(name, stored.getValue(), status);
                 if (event != null) {
