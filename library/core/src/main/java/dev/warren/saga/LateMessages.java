@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The messages that were published after the end of a sleep whose timer still waits for earlier messages.
  * The instance keeps them, because they would lose their order if they were postponed. Each is stored like one of
- * {@link Updates}, with its time and a cancellation's reason in the place of the problem.
+ * {@link Updates}, with its time, whether it is ordered, and a cancellation's reason in the place of the problem.
  */
 record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
 
@@ -32,24 +32,32 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
         return null;
     }
 
-    /** Returns the time of the latest kept message, if that is after the given one. */
+    /** Returns the time of the latest kept ordered message, if that is after the given one. */
     Instant notBeforeKept(Instant time) {
-        return kept().stream().map(this::publishedAt).reduce(time, (a, b) -> a.isAfter(b) ? a : b);
+        return kept().stream()
+                .filter(it -> Boolean.parseBoolean(fields(it)[1]))
+                .map(this::publishedAt)
+                .reduce(time, (a, b) -> a.isAfter(b) ? a : b);
     }
 
-    void keepEvent(Object event, Instant publishedAt) throws Transition.RejectedException {
+    void keepEvent(Object event, Instant publishedAt, boolean isOrdered) throws Transition.RejectedException {
         if (kept().size() >= Updates.MOST_KEPT) {
             throw new Transition.RejectedException("keeps no further event until its sleep has ended");
         }
-        keep(StepState.PENDING.withReply(event).withProblem(publishedAt.toString()));
+        keep(StepState.PENDING.withReply(event).withProblem(publishedAt + " " + isOrdered));
     }
 
     /** Only the earliest cancellation can have an effect. */
-    void keepCancellation(String reason, Instant publishedAt) {
-        var others = kept().stream().filter(it -> saga.get(it).reply() == null).toList();
-        if (others.stream().allMatch(it -> publishedAt(it).isAfter(publishedAt))) {
-            others.forEach(saga::forget);
-            keep(StepState.PENDING.withProblem(publishedAt + " " + reason));
+    void keepCancellation(String reason, Instant publishedAt, boolean isOrdered) {
+        var cancellation = StepState.PENDING.withProblem(publishedAt + " " + isOrdered + " " + reason);
+        String other = kept().stream()
+                .filter(it -> saga.get(it).reply() == null)
+                .findFirst()
+                .orElse(null);
+        if (other == null) {
+            keep(cancellation);
+        } else if (publishedAt(other).isAfter(publishedAt)) {
+            saga.set(other, cancellation);
         }
     }
 
@@ -71,12 +79,12 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
     void apply(Transition<T> transition, Receiver receiver) {
         for (String name = next(); name != null; name = next()) {
             Object event = saga.get(name).reply();
-            String[] timeAndReason = timeAndReason(name);
+            String[] fields = fields(name);
             saga.occurredAt = publishedAt(name);
             saga.forget(name);
             saga.open();
             if (event == null) {
-                transition.cancel(timeAndReason[1]);
+                transition.cancel(fields[2]);
             } else {
                 deliver(transition, receiver, event);
             }
@@ -115,10 +123,10 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
     }
 
     private Instant publishedAt(String name) {
-        return Instant.parse(timeAndReason(name)[0]);
+        return Instant.parse(fields(name)[0]);
     }
 
-    private String[] timeAndReason(String name) {
-        return Objects.requireNonNull(saga.get(name).problem()).split(" ", 2);
+    private String[] fields(String name) {
+        return Objects.requireNonNull(saga.get(name).problem()).split(" ", 3);
     }
 }

@@ -174,7 +174,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     /**
      * Decides about a message, so that no update or cancellation overtakes the end of a sleep.
      *
-     * @param isOrdered whether it follows the updates that have arrived, whatever time it states
+     * @param isOrdered whether it follows the ordered messages that have arrived, whatever time it states
      * @return empty if the message has to arrive again after the sleep
      */
     @ApiStatus.Internal
@@ -189,17 +189,22 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         }
         var saga = new Instance<>(occurrences, message.key(), state, now, execution);
         var late = new LateMessages<>(model, saga);
-        Instant time = isOrdered ? late.notBeforeKept(saga.occurredAt) : saga.occurredAt;
+        Instant publishedAt = saga.occurredAt;
+        Instant time = isOrdered ? late.notBeforeKept(publishedAt) : publishedAt;
         if (late.sleepBefore(time) == null) {
             return Optional.of(decide(state, message, now, execution));
         }
         if (message instanceof Cancel it) {
-            return Optional.of(change(saga, transition -> late.keepCancellation(it.reason(), time)));
+            return Optional.of(change(saga, transition -> late.keepCancellation(it.reason(), time, isOrdered)));
         }
         return Optional.ofNullable(event)
-                .map(it -> change(saga, transition -> late.keepEvent(it, time)))
+                .map(it -> change(saga, transition -> late.keepEvent(it, time, isOrdered)))
                 .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
-                        && canApply(message.key(), kept.state(), time, now, execution));
+                        && canApply(message.key(), kept.state(), time, now, execution))
+                // The timer waits for a message whose own time is earlier, so that one must not wait for the timer.
+                .or(() -> late.sleepBefore(publishedAt) == null
+                        ? Optional.of(decide(state, message, now, execution))
+                        : Optional.empty());
     }
 
     /** An event that will fail is not kept, because only a message can be retried or become a dead letter. */
@@ -208,6 +213,11 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
             @Override
             public T copy(T data) {
                 return real.copy(data);
+            }
+
+            @Override
+            public @Nullable String problem(Throwable failure) {
+                return real.problem(failure);
             }
         };
         var copy = new SagaState<>(

@@ -28,7 +28,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
         }
         // A release can remove the limit of an update that is kept.
         for (String name : kept()) {
-            if (limit(event(name)) == null && apply(event(name)) == null) {
+            if (limit(event(name)) == null && Boolean.TRUE.equals(Requests.orNull(() -> apply(event(name)) == null))) {
                 saga.forget(name);
             }
         }

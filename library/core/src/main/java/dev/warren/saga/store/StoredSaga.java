@@ -56,7 +56,8 @@ public record StoredSaga(
             return addressed.withMessageId(id);
         }
         UUID command = details.stamp().startedBy();
-        boolean isFinal = state instanceof SagaState<?> it && it.ended() && it.sequence() == sequence;
+        // An instance that has ended publishes nothing else but compensations, which are commands.
+        boolean isFinal = state instanceof SagaState<?> it && it.ended();
         return isFinal && command != null
                 ? addressed.withHeaders(Map.of(SagaOrigin.ANSWERS, command.toString()))
                 : addressed;
