@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +114,7 @@ record StepLinks<T>(SagaModel<T> model, EventTypes types) {
                 }
             }
         }
-        T data = model.type().cast(state.data());
+        T data = model.type().cast(Objects.requireNonNull(state.data()));
         try {
             return key.equals(String.valueOf(model.key().apply(data)))
                     ? lostItem(state, data)
