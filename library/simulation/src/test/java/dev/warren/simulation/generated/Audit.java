@@ -48,7 +48,7 @@ record Audit(Report report, Timeline timeline, Set<String> refused, long seed) {
                 .check(verdict);
         new DeadlineChecks(evidence, verdict).check();
         new LateMessageChecks(evidence, verdict).check();
-        new ContentChecks(evidence, verdict).check();
+        new ContentChecks(evidence, verdict, change == Plan.Change.REMOVED_ALTERNATIVES).check();
         report.cover(timeline.metBy(evidence, change != Plan.Change.NONE));
         report.count(evidence.ending().completed() ? COMPLETED : COMPENSATED);
     }

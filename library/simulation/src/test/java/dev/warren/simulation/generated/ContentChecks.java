@@ -8,7 +8,7 @@ import dev.warren.simulation.generated.Evidence.Sent;
 import java.util.List;
 
 /** Checks which updates the requests, the compensations and the final event contain. */
-record ContentChecks(Evidence evidence, Verdict verdict) {
+record ContentChecks(Evidence evidence, Verdict verdict, boolean hasLostAlternatives) {
 
     void check() {
         checkAttempts();
@@ -102,7 +102,12 @@ record ContentChecks(Evidence evidence, Verdict verdict) {
     /** An update is for the next iteration of a loop, and may follow a notification that leaves nothing to undo. */
     private boolean bindsTheData(Received request) {
         Part part = evidence.part(request);
-        return evidence.effects().getOrDefault(request.step(), 0L) > 0
+        // The last release cannot compare an update with the request of a step that it has removed.
+        boolean isRemoved = hasLostAlternatives
+                && part.shape() == Part.Shape.ALTERNATIVE
+                && !request.step().equals(part.name());
+        return !isRemoved
+                && evidence.effects().getOrDefault(request.step(), 0L) > 0
                 && part.shape() != Part.Shape.LOOP
                 && (part.isAnswered() || part.compensation() != Part.Compensation.NOT_NEEDED);
     }

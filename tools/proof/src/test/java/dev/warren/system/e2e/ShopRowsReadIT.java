@@ -50,6 +50,9 @@ class ShopRowsReadIT {
     void no_periodic_or_per_order_statement_reads_a_whole_table() throws Exception {
         try (var rig = Rig.at(Site.ofTest("rows-read").with(Map.of("MESSAGING_RETENTION_INTERVAL", "3s")))
                 .start()) {
+            try (var connection = rig.database().connect("order-service")) {
+                Sql.update(connection, "insert into prices values (gen_random_uuid(), 'book', 'EUR', 100)");
+            }
             Map<Table, Long> empty = measure(rig);
             for (Table table : empty.keySet()) {
                 try (var connection = rig.database().connect(table.service());
