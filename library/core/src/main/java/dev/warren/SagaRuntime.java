@@ -57,7 +57,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         engine = new SagaEngine(programs, infrastructure.clock(), services);
         release = new SagaReleaseCheck(
                 new ReleaseCheck(programs, service.sagas.removed), engine, infrastructure.database());
-        table = new SagaTable(engine, infrastructure.meters());
+        table = new SagaTable(engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()));
         transactions = new SagaTransactions(engine, table, this);
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
     }

@@ -16,6 +16,7 @@ import dev.warren.saga.StepBuilder;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -118,6 +119,27 @@ class LateMessagesIT {
                 Stream.of(new Vote("p", 1), new Charged("p", ""), new Vote("p", 2), new Declined("p")));
 
         assertThat(awaitPosition(warren, "poll", "p", "COMPLETED").data()).contains("[0,1]");
+    }
+
+    @Test
+    void a_kept_update_that_fails_after_all_becomes_a_dead_letter_that_can_be_redriven() throws Exception {
+        var calls = new AtomicInteger();
+        // The calls are for vote 0, for the trial of vote 1, and then for vote 1 after the sleep.
+        Warren warren = run(
+                POLL.sleep("archive", ofDays(1)).updatesOn(Vote.class, (poll, vote) -> {
+                    if (calls.incrementAndGet() == 3) {
+                        throw new IllegalStateException("not now");
+                    }
+                    return poll.with(vote);
+                }),
+                votes(1));
+
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("after its sleep: not now");
+        warren.deadLetters().redrive(letter.id(), false, "operator");
+
+        await().untilAsserted(() ->
+                assertThat(Orders.find(warren, "poll", "p").data()).contains("[0,1]"));
     }
 
     @Test

@@ -40,7 +40,7 @@ record Compensations<T>(Instance<T> saga) {
 
     void succeededTooLate(Step<T> step, Object result) {
         // The reply of a step that was given up must not replace that of its alternative.
-        if (!step.flow().mayBeGivenUp()) {
+        if (saga.hasFailed() && !step.flow().mayBeGivenUp()) {
             // A compensation must work without the reply's data anyway.
             var unused = saga.addToData(step, result);
         }

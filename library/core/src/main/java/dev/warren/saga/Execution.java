@@ -19,8 +19,8 @@ public interface Execution<T> {
         return now;
     }
 
-    /** An update that has waited for the end of a sleep cannot be applied. Unless this throws, it waits for the next step. */
-    default void lateUpdateFailed(Object update, Throwable failure) {
+    /** Takes an event that has waited for the end of a sleep, and cannot be applied. */
+    default void lateEventFailed(Object event, Instant publishedAt, Throwable failure) {
         throw new IllegalStateException(failure);
     }
 

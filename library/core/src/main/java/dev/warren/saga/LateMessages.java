@@ -86,7 +86,7 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
             if (event == null) {
                 transition.cancel(fields[2]);
             } else {
-                deliver(transition, receiver, event);
+                deliver(receiver, event);
             }
             transition.progress().advance();
         }
@@ -96,15 +96,11 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
         return model.updates().containsKey(event.getClass());
     }
 
-    private void deliver(Transition<T> transition, Receiver receiver, Object event) {
+    private void deliver(Receiver receiver, Object event) {
         try {
             receiver.receive(event);
         } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-            if (!isUpdate(event)) {
-                throw new IllegalStateException(e);
-            }
-            saga.execution.lateUpdateFailed(event, e);
-            transition.progress().updates().append(event);
+            saga.execution.lateEventFailed(event, saga.occurredAt, e);
         }
     }
 

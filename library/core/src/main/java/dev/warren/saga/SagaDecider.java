@@ -207,7 +207,7 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
                         : Optional.empty());
     }
 
-    /** An event that will fail is not kept, because only a message can be retried or become a dead letter. */
+    /** An event that will fail is not kept, so that it is retried, and its ordered successors wait for it. */
     private boolean canApply(String key, SagaState<T> state, Instant publishedAt, Instant now, Execution<T> real) {
         var trial = new Execution<T>() {
             @Override

@@ -77,7 +77,7 @@ record Transition<T>(SagaModel<T> model, Instance<T> saga, Progress<T> progress,
 
     void succeeded(Step<T> step, Object result) {
         StepState state = saga.get(step);
-        boolean isTooLate = saga.hasFailed() || (step.flow().mayBeGivenUp() && state.isGivenUp());
+        boolean isTooLate = saga.hasFailed() || state.isGivenUp();
         // After a retry, a second success may stem from an attempt that took effect after the compensation.
         boolean isDuplicate = state.succeeded() && (state.attempts() <= 1 || !isTooLate);
         if (isDuplicate || (saga.ended && !isTooLate)) {

@@ -28,7 +28,7 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
         }
         // A release can remove the limit of an update that is kept.
         for (String name : kept()) {
-            if (limit(event(name)) == null && Boolean.TRUE.equals(Requests.orNull(() -> apply(event(name)) == null))) {
+            if (limit(event(name)) == null && apply(event(name)) == null) {
                 saga.forget(name);
             }
         }
@@ -66,17 +66,13 @@ record Updates<T>(SagaModel<T> model, Instance<T> saga) {
     }
 
     private void keep(Object event) throws RejectedException {
-        if (kept().size() >= MOST_KEPT) {
+        var events = new ArrayList<>(kept().stream().map(this::event).toList());
+        if (events.size() >= MOST_KEPT) {
             throw new RejectedException((saga.status == SagaStatus.NOT_STARTED
                             ? "has not started, and keeps at most %s updates until then"
                             : "has not reached the step of this update, and keeps at most %s updates until then")
                     .formatted(MOST_KEPT));
         }
-        append(event);
-    }
-
-    void append(Object event) {
-        var events = new ArrayList<>(kept().stream().map(this::event).toList());
         events.add(event);
         // Numbered again, because those that were applied leave gaps.
         kept().forEach(saga::forget);

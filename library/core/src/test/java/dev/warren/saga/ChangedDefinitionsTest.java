@@ -37,6 +37,15 @@ class ChangedDefinitionsTest {
     }
 
     @Test
+    void a_late_success_is_compensated_although_the_alternative_has_been_removed() {
+        var run = started(CAR.orElse("van", Rentals::hold));
+        run.expire();
+        run.answer("van", HELD);
+
+        assertThat(run.release(CAR.removedStep("van")).answer("car", HELD)).isEqualTo("Free");
+    }
+
+    @Test
     void an_alternative_cannot_be_removed_while_the_step_before_it_is_compensated() {
         var car = rental().step("car", s -> hold(s).compensatedOn(Freed.class));
         var run = started(car.orElse("van", Rentals::hold));

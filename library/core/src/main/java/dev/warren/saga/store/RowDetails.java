@@ -1,6 +1,7 @@
 package dev.warren.saga.store;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedFor the effects for which a call waits
  * @param wasDequeued whether the instance was read because of a row in {@code warren_saga_calls}, which must then go
  * @param commandIds the ids of the commands of the last decision, by the sequence of their events
+ * @param failed the events that are not stored as dead letters yet
  */
 @ApiStatus.Internal
 public record RowDetails(
@@ -27,8 +29,9 @@ public record RowDetails(
         @Nullable Instant otherTimer,
         Set<String> queuedFor,
         boolean wasDequeued,
-        Map<Long, UUID> commandIds) {
+        Map<Long, UUID> commandIds,
+        List<FailedEvent> failed) {
 
     public static final RowDetails NONE =
-            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of());
+            new RowDetails(InstanceStamp.NONE, null, "", null, null, Set.of(), false, Map.of(), List.of());
 }

@@ -161,6 +161,10 @@ final class SagaChange {
                 state instanceof SagaState<?> steps ? Timers.firstOther(steps) : null,
                 engine.programs().queuedFor(key.saga(), state),
                 isDequeued || earlier.wasDequeued(),
-                run == null ? Map.of() : run.commandIds);
+                run == null ? Map.of() : run.commandIds,
+                run == null || run.failed.isEmpty()
+                        ? earlier.failed()
+                        : Stream.concat(earlier.failed().stream(), run.failed.stream())
+                                .toList());
     }
 }

@@ -90,7 +90,8 @@ final class SagaRows {
                 null,
                 programs.queuedFor(key.saga(), state),
                 false,
-                Map.of());
+                Map.of(),
+                List.of());
         return new StoredSaga(
                 key,
                 state,

@@ -80,12 +80,21 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
     private final Programs programs;
     private final SagaMeters meters;
     private final DueSagas due;
+    private final FailedEvent.Store deadLetters;
 
     public SagaTable(Programs programs, MeterRegistry meters) {
         this(new SagaEngine(programs, Clock.systemUTC()), meters);
     }
 
     public SagaTable(SagaEngine engine, MeterRegistry meters) {
+        this(engine, meters, (transaction, failed) -> {
+            throw new IllegalStateException(failed.reason());
+        });
+    }
+
+    @ApiStatus.Internal
+    public SagaTable(SagaEngine engine, MeterRegistry meters, FailedEvent.Store deadLetters) {
+        this.deadLetters = deadLetters;
         this.engine = engine;
         this.programs = engine.programs();
         this.meters = new SagaMeters(programs.names(), meters);
@@ -137,6 +146,11 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
         write(transaction, UPDATE, byNovelty.getOrDefault(false, List.of()));
         QueuedCalls.save(transaction, programs, changes);
         new UnansweredCommands(programs).save(transaction, changes);
+        for (var change : changes) {
+            for (FailedEvent failed : change.after().details().failed()) {
+                deadLetters.park(transaction, failed);
+            }
+        }
     }
 
     private void write(Connection transaction, String sql, List<Change<StoredSaga>> changes) throws SQLException {

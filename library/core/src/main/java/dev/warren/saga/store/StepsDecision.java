@@ -17,9 +17,11 @@ import dev.warren.saga.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -59,6 +61,7 @@ final class StepsDecision<T> implements Execution<T> {
     private StepsInput.@Nullable Delivered message;
     Map<String, String> headers;
     final Map<Long, UUID> commandIds = new HashMap<>();
+    final List<FailedEvent> failed = new ArrayList<>();
 
     /** @param hasPlace whether a call of an effect can be made now */
     @SuppressWarnings("unchecked") // the program has read the state
@@ -249,14 +252,16 @@ final class StepsDecision<T> implements Execution<T> {
     }
 
     @Override
-    public void lateUpdateFailed(Object update, Throwable failure) {
-        log.error(
-                "Instance {} of saga {} cannot apply the update {} after its sleep. It tries again before its next step,"
-                        + " if it has one. Check the instance",
-                key,
+    public void lateEventFailed(Object event, Instant publishedAt, Throwable failure) {
+        failed.add(new FailedEvent(
                 program.name(),
-                update.getClass().getSimpleName(),
-                failure);
+                event,
+                publishedAt,
+                "Saga %s cannot apply %s after its sleep: %s"
+                        .formatted(
+                                program.name(),
+                                event.getClass().getSimpleName(),
+                                Objects.requireNonNullElse(failure.getMessage(), failure))));
     }
 
     @Override
