@@ -43,15 +43,15 @@ class RowsReadIT {
 
     private static final int ROWS = 100_000;
 
-    /** Longer than the ten seconds of most periodic jobs. The test shortens the other intervals. */
-    private static final Duration IDLE = ofSeconds(12);
+    /** Longer than the thirty seconds of the gauges. The test shortens the other intervals. */
+    private static final Duration IDLE = ofSeconds(32);
 
     /** The planner reads the ends of an index, and the number of polls varies. */
     private static final long NOISE = 1_000;
 
     /** How many rows the samples that the manual states can read in thirty seconds. */
     private static final Map<String, Integer> SAMPLES =
-            Map.of("dead_letters", 20_000, "warren_sagas", 10_000, "held_events", 12_000);
+            Map.of("dead_letters", 10_000, "warren_sagas", 10_000, "held_events", 12_000);
 
     private static final String READ = """
         select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
@@ -97,6 +97,9 @@ class RowsReadIT {
         for (String table : FullTables.names()) {
             FullTables.fill(workshop.database, table, ROWS);
         }
+        // An outage extends every deadline, and a pause of a busy machine must not count as one.
+        workshop.execute(
+                "update publishing set last_at = now() + interval '1 hour'; create rule no_outage as on update to publishing do instead nothing");
         Warren warren = startService();
         await().until(() -> workshop.texts(
                                 "select 1 from pg_index where indisvalid and indexrelid::regclass::text ~ '%s'"

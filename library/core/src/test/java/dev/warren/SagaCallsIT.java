@@ -195,4 +195,20 @@ class SagaCallsIT {
         assertThat(after.steps().get("pay")).isEqualTo(before.steps().get("pay"));
         assertThat(after.deadline()).isEqualTo(before.deadline());
     }
+
+    @Test
+    void a_slow_extension_of_the_deadlines_is_not_taken_for_another_outage() throws Exception {
+        workshop.start(service(workshop, saga("order").sleep("wait", ofHours(1))));
+        workshop.execute("""
+        create function slowly() returns trigger language plpgsql as $$ begin
+            insert into done default values; perform pg_sleep(6); return null;
+        end $$;
+        create trigger slowly after update on warren_sagas execute function slowly();
+        update publishing set last_at = last_at - interval '1 hour'""");
+
+        await().until(() -> workshop.texts("select 1 from publishing where last_at > now() - interval '3 seconds'")
+                        .size()
+                == 1);
+        assertThat(workshop.done()).isNotEmpty();
+    }
 }

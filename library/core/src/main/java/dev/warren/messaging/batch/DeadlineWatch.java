@@ -245,6 +245,7 @@ final class DeadlineWatch<S, I> {
      * ahead was written before the clock was set back, and would hide outages for as long.
      */
     private Duration extend(Connection transaction, Instant now) throws SQLException {
+        long began = System.nanoTime();
         var gap = Duration.between(database.publishing().lastAt(transaction), now);
         if (gap.compareTo(isPauseUncounted ? Duration.ZERO : SHORTEST_OUTAGE) > 0) {
             log.info("The service could not publish for {}, so its open deadlines are extended by that duration", gap);
@@ -261,7 +262,12 @@ final class DeadlineWatch<S, I> {
                     now);
         }
         if (gap.isPositive() || isSetBack) {
-            database.publishing().at(transaction, now);
+            // Otherwise an extension of many deadlines, or the wait for one, would count as the next outage.
+            database.publishing()
+                    .at(
+                            transaction,
+                            now.plusSeconds(
+                                    Duration.ofNanos(System.nanoTime() - began).toSeconds()));
         }
         return gap;
     }

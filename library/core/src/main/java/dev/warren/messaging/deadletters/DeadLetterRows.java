@@ -190,8 +190,12 @@ final class DeadLetterRows {
                 connection, select, row -> row.id("id"), own(matching(filter).toArray()));
     }
 
-    /** Counts up to {@link GaugeCount#MOST}. */
+    /** Counts up to {@link GaugeCount#MOST}. Only a plain index scan is sure to stop there. */
     long count(Connection connection, Status status) throws SQLException {
+        Sql.select(
+                connection,
+                "select set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true), set_config('jit', 'off', true)",
+                row -> true);
         String count =
                 "select count(*) from (select from /*warren.*/dead_letters where %s status = ? limit %s) as found"
                         .formatted(IS_OWN, GaugeCount.MOST);

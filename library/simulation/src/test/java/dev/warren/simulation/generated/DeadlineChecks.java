@@ -60,6 +60,7 @@ record DeadlineChecks(Evidence evidence, Verdict verdict) {
                 deadline.plus(wasExtended ? Order.EXTENSION : Duration.ZERO).minus(CLOCK_ERROR);
         Instant next = later.isEmpty() ? ending.at() : later.getFirst().at();
         verdict.check(Rule.NO_TIMER_IS_EARLY, next.isAfter(earliest), sleep.name());
+        checkKeptBids(stage, deadline);
         for (Sent update : evidence.sent()) {
             Feature construct = UPDATES.get(update.kind());
             if (construct != null
@@ -73,6 +74,23 @@ record DeadlineChecks(Evidence evidence, Verdict verdict) {
                                 .allMatch(it -> it.content().contains(update.value()));
                 verdict.check(Rule.UPDATE_BEATS_SLEEP, isApplied, update.value() + " and " + sleep.name());
             }
+        }
+    }
+
+    /** A bid from before the end of an earlier sleep waits for its step, also through the release that renames its class. */
+    private void checkKeptBids(int sleep, Instant deadline) {
+        Plan plan = evidence.plan();
+        if (plan.has(Feature.LIMITED_UPDATE)
+                && plan.biddingStage() > sleep
+                && evidence.ending().completed()
+                && plan.stages().get(plan.biddingStage()).getFirst().shape() != Part.Shape.LOOP) {
+            evidence.sent("Bid")
+                    .filter(it -> anyBefore(deadline, Stream.of(it)))
+                    .filter(it -> plan.content() != Plan.Content.UPDATES)
+                    .forEach(it -> verdict.check(
+                            Rule.KEPT_UPDATE_IS_APPLIED,
+                            evidence.ending().basket().updates().contains(it.value()),
+                            it));
         }
     }
 
