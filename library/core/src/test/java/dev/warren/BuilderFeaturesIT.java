@@ -19,6 +19,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -102,7 +103,7 @@ class BuilderFeaturesIT {
                 .on(Named.class, (named, transaction) -> {
                     throw new NonRetryableException("rejected");
                 });
-        workshop.start(
+        Warren warren = workshop.start(
                 isPublishedHere
                         ? service.publishes(Erased.class)
                         : service.on(Erased.class, (erased, transaction) -> {})
@@ -112,6 +113,8 @@ class BuilderFeaturesIT {
                                                 .atLeastOnce()));
         workshop.publish(new Named("ada", List.of("Ada")), new Named("bob", List.of("Bob")));
         workshop.awaitDeadLetters(2);
+        warren.transact(
+                it -> warren.publishAt(Instant.now().plusSeconds(3_600), it, new Named("ada", List.of("Ada again"))));
 
         if (isPublishedHere) {
             workshop.publish(new Erased("ada"));
@@ -124,7 +127,7 @@ class BuilderFeaturesIT {
             }
         }
         workshop.awaitDeadLetters(1);
-        workshop.publish(new Named("ada", List.of("Ada again")));
+        workshop.execute("update outbox set said_at = now(), claimed_at = now() where said_at > now()");
 
         await().until(() -> workshop.texts("select id from dead_letter_audit where action = 'ERASED'")
                         .size()

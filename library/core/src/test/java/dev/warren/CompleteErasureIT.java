@@ -121,7 +121,9 @@ class CompleteErasureIT {
         workshop.publish(new Joined(ADDRESS, "Ann"), new Joined(ADDRESS, "Annie"));
         UUID letter = workshop.awaitDeadLetters(2).getFirst().id();
         FullTables.fill(workshop.database, "dead_letters", OTHER_LETTERS);
-        workshop.execute("create rule stand_still as on update to warren_erasures do instead nothing");
+        workshop.execute("""
+                create function stand_still() returns trigger language plpgsql as 'begin return null; end';
+                create trigger stand_still before update on warren_erasures for each row execute function stand_still()""");
 
         long began = System.nanoTime();
         workshop.publish(new Left(ADDRESS));
@@ -130,7 +132,7 @@ class CompleteErasureIT {
         assertThatThrownBy(() -> first.deadLetters().redrive(letter, false, "operator"))
                 .hasMessageContaining("There is no dead letter");
         first.close();
-        workshop.execute("drop rule stand_still on warren_erasures");
+        workshop.execute("drop trigger stand_still on warren_erasures");
 
         began = System.nanoTime();
         Warren second = workshop.start(members());

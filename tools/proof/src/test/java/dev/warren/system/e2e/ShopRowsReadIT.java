@@ -18,9 +18,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An idle period and some orders read no more rows from the shop's tables when each of them has 100,000. */
+/** An idle period and some orders read no more rows from the shop's tables when they are full. */
 @Tag("slow")
 class ShopRowsReadIT {
+
+    /** Either number is enough for a single scan to exceed the limit. */
+    private static final int ROWS = Boolean.getBoolean("warren.long") ? 100_000 : 10_000;
 
     /** A session reports its statistics at the latest after ten idle seconds. */
     private static final Duration IDLE = Duration.ofSeconds(12);
@@ -35,12 +38,12 @@ class ShopRowsReadIT {
     /** Creates an insert that copies a row under new ids, and makes up the required values if the table is empty. */
     private static final String FILL = """
         select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id'
-                      ' from generate_series(1, 100000) as n) as new left join (table %1$s limit 1) as old on true',
+                      ' from generate_series(1, %4$s) as n) as new left join (table %1$s limit 1) as old on true',
                       attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
             when atttypid = 'uuid'::regtype or attname in ('key', 'key_hash', 'reference', 'sku') then 'new.id'
             when not attnotnull then format('old.%I', attname)
             else format('coalesce(old.%I, %L)', attname, case typcategory
-                when 'N' then '1' when 'D' then 'now' when 'A' then '{}' when 'B' then 'false' else 'EUR' end) end, ',')) as sql
+                when 'N' then '1' when 'D' then 'now' when 'A' then '{}' when 'B' then 'false' else 'EUR' end) end, ','), ?::int) as sql
         from pg_attribute join pg_type on pg_type.oid = atttypid
         where attrelid = ?::regclass and attnum > 0 and attidentity = '' group by attrelid""";
 
@@ -57,7 +60,7 @@ class ShopRowsReadIT {
             for (Table table : empty.keySet()) {
                 try (var connection = rig.database().connect(table.service());
                         var statement = connection.createStatement()) {
-                    String insert = Sql.select(connection, FILL, row -> row.text("sql"), table.name())
+                    String insert = Sql.select(connection, FILL, row -> row.text("sql"), ROWS, table.name())
                             .getFirst();
                     statement.execute("set statement_timeout = 0; " + insert + "; analyze " + table.name());
                 }
