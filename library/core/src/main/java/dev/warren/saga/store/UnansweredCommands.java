@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the replies whose key is not that of the instance which sent their command. Without {@code warren_saga_commands},
- * they could not be told from the replies to another saga, which are ignored.
+ * they would look like the replies to another saga, which are ignored.
  */
 record UnansweredCommands(Programs programs) {
 
