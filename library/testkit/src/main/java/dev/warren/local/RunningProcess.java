@@ -67,8 +67,9 @@ public record RunningProcess(long pid, String started) {
     private Optional<ProcessHandle> handle() {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)
-                .filter(handle -> started.equals(start(handle)))
-                .filter(handle -> !isZombie());
+                // In this order, because a zombie that is reaped in between has no start.
+                .filter(handle -> !isZombie())
+                .filter(handle -> started.equals(start(handle)));
     }
 
     /** Linux counts ticks since boot, which a changed wall clock leaves alone; elsewhere the JDK's instant must do. */
@@ -81,7 +82,7 @@ public record RunningProcess(long pid, String started) {
 
     /** In a container nobody may be there to reap an orphan; it holds nothing any more and counts as gone. */
     private boolean isZombie() {
-        return statFields(pid).map(fields -> fields[0].equals("Z")).orElse(false);
+        return statFields(pid).map(fields -> fields[0].matches("[ZX]")).orElse(false);
     }
 
     /** The fields of /proc/PID/stat after the name, which may itself contain blanks and parentheses. */
