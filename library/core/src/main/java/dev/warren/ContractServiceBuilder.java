@@ -64,7 +64,9 @@ public final class ContractServiceBuilder {
     private <I, S> Saga<I, S> start(Supplier<Commands<I, S>> serve) {
         var parts = new ServiceParts(service, engine.engine(), null);
         var saga = new Saga<>(new Warren(parts), serve.get());
-        parts.answerRequests();
+        if (!service.answers.isEmpty()) {
+            engine.answer(service.requestFormats, service.answers);
+        }
         return saga;
     }
 }

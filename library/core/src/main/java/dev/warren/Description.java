@@ -10,8 +10,7 @@ import dev.warren.messaging.PublishInterceptor;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.Routes;
 import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventClassCheck;
+import dev.warren.messaging.encoding.EventTypes;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.erasure.Erasures;
 import dev.warren.messaging.handlers.HandlerDefinition;
@@ -35,16 +34,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What a service publishes, consumes and answers, as its builder collects it, and what follows from that. */
 final class Description {
-    private static final Logger log = LoggerFactory.getLogger(Description.class);
 
     final String name;
     final Set<Class<?>> published = new LinkedHashSet<>();
@@ -96,7 +93,42 @@ final class Description {
         givenContract = (Contract<Object>) contract;
     }
 
-    private EventDefinition definition(Class<?> event) {
+    @SuppressWarnings("unchecked") // a permitted subclass of E is an E
+    <E> void addHandler(@Nullable String name, Class<E> type, Consumer<HandlerBuilder<E>> options) {
+        for (Class<?> event : EventTypes.of(type, this::isEvent)) {
+            var handler = new HandlerBuilder<>(name, (Class<E>) event);
+            add(handler, options);
+            if (name == null && event != type) {
+                handler.limits = handler.limits.sharedBy(type);
+            }
+        }
+    }
+
+    private <E> void add(HandlerBuilder<E> handler, Consumer<HandlerBuilder<E>> options) {
+        if (handlers.stream()
+                .anyMatch(it -> it.event().equals(handler.event()) && Objects.equals(it.name(), handler.name()))) {
+            throw new IllegalArgumentException(
+                    "%s already has a handler%s; give each additional handler a different name"
+                            .formatted(
+                                    handler.event().getName(),
+                                    handler.name() == null ? "" : " named " + handler.name()));
+        }
+        options.accept(handler);
+        handlers.add(handler);
+        consumed.add(handler.event());
+    }
+
+    <O, N> void addUpcast(Class<O> old, Class<N> newer, Function<? super O, ? extends N> convert) {
+        if (upcasts.containsKey(old) || upcast(newer).equals(old)) {
+            throw new IllegalArgumentException(
+                    "%s cannot be upcast to %s. Each old version needs exactly one upcast, which leads to a newer version"
+                            .formatted(old.getName(), newer.getName()));
+        }
+        upcasts.put(old, new Events.Upcast(newer, event -> convert.apply(old.cast(event))));
+        consumed.addAll(List.of(old, upcast(newer)));
+    }
+
+    EventDefinition definition(Class<?> event) {
         EventDefinition definition = named.get(event);
         if (!isEvent(event) && listeners.containsKey(event)) {
             throw new IllegalArgumentException(
@@ -111,36 +143,13 @@ final class Description {
         return named.containsKey(type) || type.isAnnotationPresent(Event.class);
     }
 
+    DescriptionCheck check() {
+        return new DescriptionCheck(this);
+    }
+
     Events events() {
         var definitions = Stream.concat(published.stream(), consumed.stream()).map(this::definition);
         return new Events(codec, definitions.toList(), upcasts, genericTypes);
-    }
-
-    /** @throws IllegalArgumentException if the codec would misread an event that the service consumes */
-    void requireReadableEvents() {
-        var routes = participant().routes();
-        if (!(codec instanceof JacksonCodec(CheckedCodec checked))) {
-            genericTypes
-                    .values()
-                    .forEach(it -> log.warn(
-                            "An EventCodec reads {} without its type arguments, so its generic fields may get the wrong types."
-                                    + " Use an event class that is not generic",
-                            it));
-            return;
-        }
-        for (Class<?> event : consumed) {
-            boolean isForeign = routes.hasSource(definition(event).name());
-            Type type = genericTypes.getOrDefault(event, event);
-            if (!checked.usesFramework(type, isForeign)) {
-                EventClassCheck.consumed(checked, event, type, isForeign);
-            }
-        }
-        var written = published.stream()
-                .filter(it -> !checked.usesFramework(it, routing.destinations.containsKey(it)))
-                .toList();
-        written.forEach(it -> EventClassCheck.requireContent(checked, it));
-        routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
-        written.stream().filter(it -> !consumed.contains(it)).forEach(it -> EventClassCheck.published(checked, it));
     }
 
     Contract<Object> contract() {
@@ -168,11 +177,11 @@ final class Description {
         return published.stream().filter(it -> definition(it).ordered()).collect(Collectors.toSet());
     }
 
-    private Privacy privacy() {
+    Privacy privacy() {
         return erasureRules().map(ErasureRules::privacy).orElse(Privacy.NONE);
     }
 
-    private Optional<ErasureRules> erasureRules() {
+    Optional<ErasureRules> erasureRules() {
         return Optional.ofNullable(erasingEvent).map(it -> new ErasureRules(this, definition(it), aboutErased));
     }
 
@@ -314,92 +323,7 @@ final class Description {
                 handler.sources());
     }
 
-    void requireHandlers() {
-        var ofSagas = sagas.consumedByHandler();
-        var handled = new HashSet<Class<?>>();
-        ofSagas.values().forEach(handled::addAll);
-        for (var handler : handlers) {
-            if (ofSagas.containsKey(handler.name())) {
-                throw new IllegalArgumentException(
-                        "The handler name %s is used by a saga. Choose another name".formatted(handler.name()));
-            }
-            handled.add(handler.event());
-        }
-        for (Class<?> event : handled) {
-            if (upcasts.containsKey(event)) {
-                throw new IllegalArgumentException(
-                        "%s is upcast to %s, so its handler would never be called. Remove the handler or the upcast"
-                                .formatted(event.getName(), upcast(event).getName()));
-            }
-        }
-        sagas.requireComplete(events());
-        requireErasure(declaredHandlers().stream()
-                .anyMatch(it -> privacy().endsWith(it.type()) && it.execution().transactional()));
-        var without = names(Stream.concat(consumed.stream().<Class<?>>map(this::upcast), retries.keySet().stream())
-                .filter(event -> !handled.contains(event)));
-        if (!without.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s has no handler for %s. Add one with on(…), or start the service with a decider"
-                            .formatted(name, without));
-        }
-        Routing.warnOfSharedSources(participant().routes(), events(), declaredHandlers());
-    }
-
-    private void requireErasure(boolean isHandled) {
-        if (erasingEvent != null && !isHandled && !published.contains(erasingEvent)) {
-            throw new IllegalArgumentException(
-                    "%s would never erase a subject. Publish %s, or consume it in a transactional handler or a decider"
-                            .formatted(name, erasingEvent.getName()));
-        }
-        newestTypes().forEach((old, newest) -> {
-            if (privacy().endsWith(newest) && !privacy().endsWith(old)) {
-                throw new IllegalArgumentException(
-                        ("%s is upcast to %s, but would not erase its subject, because only the versions of that name do."
-                                        + " Remove the upcast, and publish the erasing event from a handler of the old one")
-                                .formatted(old, newest));
-            }
-        });
-        erasureRules().ifPresent(ErasureRules::check);
-    }
-
-    void requireNoHandlers() {
-        if (!sagas.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s has sagas, so its decider cannot have its own table. Add the decider with saga(DeciderDefinition.of(…))"
-                            .formatted(name));
-        }
-        requireErasure(consumed.contains(erasingEvent));
-        if (!routing.sources.isEmpty()) {
-            throw new IllegalArgumentException(
-                    ("%s has a decider, which cannot consume from an existing queue or exchange. Use handlers, or give the"
-                                    + " event an alias and bind the service's queue")
-                            .formatted(name));
-        }
-        var handled =
-                names(Stream.concat(handlers.stream().<Class<?>>map(HandlerBuilder::event), retries.keySet().stream()));
-        if (!handled.isEmpty()) {
-            throw new IllegalArgumentException(
-                    ("%s has a decider, so it cannot also have handlers or retries for %s. Declare these "
-                                    + "events with consumes(…) and handle them in the decider, or add the decider"
-                                    + " with saga(DeciderDefinition.of(…))")
-                            .formatted(name, handled));
-        }
-        if (!consumeInterceptors.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "%s has a decider, but a ConsumeInterceptor runs only around handlers. Remove the interceptor"
-                            .formatted(name));
-        }
-        var ordered = names(
-                events().definitions().stream().filter(EventDefinition::ordered).map(EventDefinition::type));
-        if (!ordered.isEmpty()) {
-            throw new IllegalArgumentException(
-                    ("%s has a decider, which does not support ordered events. Remove ordered = true from %s"
-                                    + " and compare sequence numbers in the decider instead")
-                            .formatted(name, ordered));
-        }
-    }
-
-    private Set<String> names(Stream<Class<?>> events) {
+    Set<String> names(Stream<Class<?>> events) {
         return events.map(it -> definition(it).name()).collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -7,16 +7,22 @@ import dev.warren.messaging.Settings;
 import dev.warren.messaging.broker.ManagementAddress;
 import dev.warren.messaging.broker.Tls;
 import dev.warren.messaging.check.Deployment;
+import dev.warren.messaging.check.DeploymentCheck;
+import dev.warren.messaging.check.StartupCheck;
 import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.EngineSettings;
 import dev.warren.messaging.runtime.InstanceMeters;
-import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
+import dev.warren.messaging.topology.Definitions;
+import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
+import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import java.lang.invoke.MethodType;
@@ -24,17 +30,19 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
+import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The database, broker and settings that a {@link WarrenBuilder} collects, and the engine that is made of them. */
+/** The database, broker and settings that a {@link WarrenBuilder} collects, with which it checks or creates its service. */
 final class EngineOptions {
-    private final String service;
-    private final Map<String, Object> settings = new HashMap<>(Engine.BUILDER_DEFAULTS);
+    private final Description service;
+    private final Map<String, Object> settings = new HashMap<>(EngineSettings.BUILDER_DEFAULTS);
 
     @Nullable
     DataSource database;
@@ -49,7 +57,7 @@ final class EngineOptions {
     MeterRegistry meters = Metrics.globalRegistry;
     Tracing tracing = Tracing.none();
 
-    EngineOptions(String service) {
+    EngineOptions(Description service) {
         this.service = service;
     }
 
@@ -74,7 +82,7 @@ final class EngineOptions {
             settings.put(setting, ManagementAddress.uris(value));
             return;
         }
-        var type = Engine.SETTINGS.stream()
+        var type = EngineSettings.GROUPS.stream()
                 .flatMap(group -> Settings.of(group).stream())
                 .filter(known -> known.name().equals(setting))
                 .map(known -> MethodType.methodType((Class<?>) rawOf(known.type()))
@@ -89,32 +97,31 @@ final class EngineOptions {
         settings.put(setting, value);
     }
 
-    <R extends Record> R read(Class<R> group) {
+    private <R extends Record> R read(Class<R> group) {
         return Settings.read(group, (setting, type) -> settings.get(setting));
     }
 
     /** Returns the data source for Warren's own statements. */
-    DataSource tables() {
+    private DataSource tables() {
         return new Schema(read(MessagingConfiguration.class).schema()).on(given(database, "database"));
     }
 
-    /** @param definitions the service's broker definitions */
-    Deployment deployment(Description described, String definitions) {
+    private Deployment deployment() {
         return new Deployment(
-                described.participant(),
-                described.contract(),
-                described.declaredHandlers(),
-                definitions,
+                service.participant(),
+                service.contract(),
+                service.declaredHandlers(),
+                definitions("/"),
                 (setting, type) -> settings.get(setting),
                 tables(),
                 given(broker, "broker"),
                 nodes);
     }
 
-    Engine newEngine() {
+    ServiceParts newParts() {
         DataSource tables = given(database, "database");
         ConnectionFactory connections = given(broker, "broker");
-        var ownMeters = InstanceMeters.open(meters, service, connections.getVirtualHost());
+        var ownMeters = InstanceMeters.open(meters, service.name, connections.getVirtualHost());
         try {
             var engine = new Engine(
                     (setting, type) -> settings.get(setting),
@@ -127,8 +134,8 @@ final class EngineOptions {
                             ownMeters.registry().add(new Statistics.Meters()),
                             tracing,
                             new DatabaseClock(Clock.systemUTC())));
-            engine.lifecycle().add(Phase.METERS, ownMeters::close);
-            return engine;
+            engine.addMeters(ownMeters);
+            return new ServiceParts(service, engine, new StartupCheck(deployment()));
         } catch (RuntimeException e) {
             ownMeters.close();
             throw e;
@@ -142,8 +149,32 @@ final class EngineOptions {
     private <T> T given(@Nullable T part, String method) {
         if (part == null) {
             throw new IllegalArgumentException(
-                    "%s has no %s. Call .%s(…) before .start()".formatted(service, method, method));
+                    "%s has no %s. Call .%s(…) before .start()".formatted(service.name, method, method));
         }
         return part;
+    }
+
+    List<String> checkSagas() throws SQLException {
+        return Sql.transact(tables(), storedSagas()::problems);
+    }
+
+    List<String> check(Duration startupTimeout) throws InterruptedException {
+        if (!service.handlers.isEmpty() || !service.sagas.isEmpty()) {
+            service.check().requireHandlers();
+        }
+        service.check().requireReadableEvents();
+        return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
+    }
+
+    private ReleaseCheck storedSagas() {
+        return new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
+    }
+
+    String definitions(String vhost) {
+        return Definitions.of(
+                vhost,
+                service.participant(),
+                service.contract(),
+                read(TopologySettings.class).journal());
     }
 }

@@ -3,7 +3,6 @@ package dev.warren;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.inbox.Inbox;
@@ -13,6 +12,7 @@ import dev.warren.messaging.ordering.Turns;
 import dev.warren.messaging.ordering.WaitingEvents;
 import dev.warren.messaging.outbox.Outbox;
 import dev.warren.messaging.outbox.WireProperties;
+import dev.warren.messaging.runtime.MessagePath;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -49,10 +49,10 @@ public final class HeldEvents {
     private final Participant participant;
 
     private final DataSource database;
-    private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
+    private final MessagePath runtime;
     private final Clock clock;
 
-    HeldEvents(Participant participant, DataSource database, ServiceRuntime<?, ?, ?, ?, ?> runtime, Clock clock) {
+    HeldEvents(Participant participant, DataSource database, MessagePath runtime, Clock clock) {
 
         this.participant = participant;
 

@@ -54,7 +54,7 @@ public final class Operations {
                 infrastructure.clock(),
                 engine.configuration().outbox().claimAge());
         log = new OperatorLog(infrastructure.database(), infrastructure.clock());
-        deadLetterGroups = new DeadLetterGroups(engine.service().deadLetters(), infrastructure.database());
+        deadLetterGroups = new DeadLetterGroups(engine.service().deadLetters, infrastructure.database());
         causeIndex = new BackgroundIndex(
                 DeadLetterGroups.INDEX,
                 DeadLetterGroups.INDEX_DEFINITION,
@@ -103,30 +103,30 @@ public final class Operations {
 
     /** Returns empty for a service with a decider. */
     public Optional<Handlers> handlers() {
-        return engine.service().handlers();
+        return engine.service().handlers;
     }
 
     /** Returns the name under which the decider is paused, or empty for a service with handlers. */
     @ApiStatus.Internal
     public Optional<String> decider() {
-        return engine.service().runtime().deciderPauses().map(it -> service);
+        return engine.service().consumers.deciderPauses().map(it -> service);
     }
 
     /** Returns why the decider must not be paused. */
     @ApiStatus.Internal
     public Optional<String> pauseRefusal() {
-        return engine.service().runtime().pauseRefusal();
+        return engine.service().consumers.pauseRefusal();
     }
 
     @ApiStatus.Internal
     public Optional<ServicePauses> pauses() {
-        return handlers().map(Handlers::pauses).or(engine.service().runtime()::deciderPauses);
+        return handlers().map(Handlers::pauses).or(engine.service().consumers::deciderPauses);
     }
 
     /** Returns the names of the handlers that only other instances have. */
     @ApiStatus.Internal
     public List<String> otherHandlers() throws SQLException {
-        return Sql.transact(engine.dependencies().database(), engine.service().instances()::read)
+        return Sql.transact(engine.dependencies().database(), engine.service().instances::read)
                 .otherHandlers(Declared.Kind.HANDLER)
                 .map(it -> it.name().isEmpty() ? it.type() : it.name())
                 .toList();

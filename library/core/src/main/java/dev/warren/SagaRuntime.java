@@ -10,7 +10,6 @@ import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.RunningService;
 import dev.warren.saga.store.Command;
 import dev.warren.saga.store.Programs;
 import dev.warren.saga.store.ReleaseCheck;
@@ -60,20 +59,21 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
         table = new SagaTable(engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()));
         transactions = new SagaTransactions(engine, table, this);
         operations = new Sagas(transactions, infrastructure.database(), this::submit);
+        if (!service.sagas.isEmpty()) {
+            host.progress().add(Unfinished.Kind.DUE, services::unfinished);
+        }
     }
 
-    /** Starts the engine, with the sagas as its decider if there are any. */
-    void serve(Handlers.Application handlers) {
-        host.setRecoveryWarnings(new SagaRecoveryWarnings(engine.programs(), service.events())::of);
-        if (service.sagas.isEmpty()) {
-            host.start(service.participant(), service.contract(), handlers);
-        } else {
+    /** Returns the decider that executes the sagas, or empty if there are none. */
+    Optional<Service<Object, SagaKey, StoredSaga, Command, SagaEngine.SagaEffect>> decider() {
+        return service.sagas.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)));
+    }
 
-            host.start(
-                    new Service<>(service.participant(), service.contract(), engine, table, Optional.of(engine)),
-                    handlers);
-            host.progress().add(Unfinished.Kind.DUE, engine.services()::unfinished);
-        }
+    SagaRecoveryWarnings recoveryWarnings() {
+        return new SagaRecoveryWarnings(engine.programs(), service.events());
     }
 
     Collection<Guard> guards() {
@@ -82,7 +82,7 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
 
     @SuppressWarnings("unchecked") // a command exists only if there are sagas, and then they are the decider
     private CompletableFuture<StoredSaga> submit(Command command) {
-        return ((Commands<Command, StoredSaga>) host.service().runtime().commands()).submit(command);
+        return ((Commands<Command, StoredSaga>) host.service().path.commands()).submit(command);
     }
 
     @Override
@@ -104,14 +104,11 @@ final class SagaRuntime implements SagaTransactions.Outgoing {
     /** Returns the call of a handler that this thread is in, or null. */
     @Nullable
     Invocation handling() {
-        return host.started()
-                .flatMap(RunningService::handlers)
-                .map(Handlers::current)
-                .orElse(null);
+        return host.started().flatMap(it -> it.handlers).map(Handlers::current).orElse(null);
     }
 
     @Override
     public void expectDeadline() {
-        host.service().runtime().expectDeadline();
+        host.service().path.expectDeadline();
     }
 }

@@ -1,17 +1,14 @@
 package dev.warren;
 
-import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.Commands;
+import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.check.StartupCheck;
-import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.events.Traces;
 import dev.warren.messaging.handlers.HandlerDefinition;
 import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.health.Unfinished;
-import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.limit.Guard;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.outbox.CallersTransaction;
@@ -19,11 +16,10 @@ import dev.warren.messaging.outbox.CommitWatcher;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.messaging.runtime.ApplicationParts;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.RunningService;
-import dev.warren.messaging.supervision.Lifecycle;
-import dev.warren.messaging.supervision.Lifecycle.Phase;
+import dev.warren.messaging.runtime.ServiceDefinition;
 import dev.warren.saga.store.CommandIds;
 import io.opentelemetry.api.trace.SpanContext;
 import java.sql.Connection;
@@ -34,17 +30,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles what a {@link Warren} adds to the engine, and passes it to the {@link Lifecycle}. */
+/** Creates what a {@link Warren} adds to the {@link Engine}: the publisher, the sagas and the recurring events. */
 final class ServiceParts {
 
-    private static final String TOO_MANY_CONNECTIONS = "53300";
     final Engine engine;
-    private final Lifecycle lifecycle;
     /** Null if a framework has created the engine and closes it. */
     private final @Nullable StartupCheck check;
 
@@ -56,17 +50,16 @@ final class ServiceParts {
 
     final Description service;
     final Dependencies infrastructure;
-    private @Nullable Requests requests;
+    private volatile @Nullable Requests requests;
     private @Nullable Operations operations;
+    private boolean isClosed;
 
     ServiceParts(Description service, Engine engine, @Nullable StartupCheck check) {
         this.service = service;
         this.engine = engine;
-        lifecycle = check == null ? new Lifecycle() : engine.lifecycle();
         this.check = check;
         infrastructure = engine.dependencies();
-        service.unjournalled().ifPresent(engine::setUnjournalled);
-        Consumer<List<Message>> relay = it -> engine.service().runtime().relay(it);
+        Consumer<List<Message>> relay = it -> engine.service().path.relay(it);
         var configuration = engine.configuration();
         var messages = new EventMessages<>(
                 service.participant(), service.contract(configuration.versions()), configuration.encoding());
@@ -83,8 +76,7 @@ final class ServiceParts {
                 commits,
                 new CallersTransaction(
                         Schema.of(infrastructure.database()),
-                        () -> engine.started()
-                                .flatMap(it -> it.runtime().owner().location())),
+                        () -> engine.started().flatMap(it -> it.path.owner().location())),
                 infrastructure.clock(),
                 configuration.outbox().claimAge(),
                 relay);
@@ -98,11 +90,7 @@ final class ServiceParts {
                 this::storeOccurrence,
                 infrastructure.database(),
                 infrastructure.clock());
-        if (!service.repeats.isEmpty()) {
-            engine.indexes().add("outbox", "recurring", Repeats.INDEX);
-        }
-        lifecycle.add(Phase.APPLICATION, commits::close);
-        lifecycle.add(Phase.APPLICATION, sagas.release::close);
+        engine.addOnDemandParts(this::closeOwnParts);
     }
 
     private void storeOccurrence(
@@ -111,49 +99,38 @@ final class ServiceParts {
         publisher.storeUntil(due, transaction, id, event, null, Traces.next(SpanContext.getInvalid()), headers);
     }
 
-    RunningService serveHandlers() {
-        sagas.serve(new Handlers.Application(
+    /** Starts the handlers, with the sagas as the decider if there are any. */
+    void startHandlers(Duration timeout) throws InterruptedException {
+        var handlers = new Handlers.Application(
                 definitions,
                 service.consumeInterceptors,
                 service.managesTransactions,
                 commits::relayIfCommitted,
                 service.sagas.consumedByHandler().keySet(),
-                it -> sagas.release.beforeStart(it, engine.service().instances().read(it)),
-                service.newestTypes()));
-        return engine.service();
-    }
-
-    void answerRequests() {
-        if (!service.answers.isEmpty()) {
-            engine.service().startAnswering(service.requestFormats, service.answers);
-        }
+                it -> sagas.release.beforeStart(it, engine.service().instances.read(it)),
+                service.newestTypes());
+        start(sagas.decider(), handlers, timeout);
     }
 
     /** Blocks until the tables are there; nothing is left running if it fails. */
-    <C> C start(Supplier<C> serve, Duration timeout) throws InterruptedException {
+    <K extends Comparable<K>, S, I, F> Commands<I, S> start(
+            Optional<Service<Object, K, S, I, F>> decider, Handlers.@Nullable Application handlers, Duration timeout)
+            throws InterruptedException {
         try {
             Objects.requireNonNull(check).beforeStart();
-            C commands = serve.get();
-            engine.service().unconsumedQueues().add(service.routing.watchedQueues);
-            requests();
-            engine.service().awaitTables(timeout);
-            lifecycle.start(Phase.APPLICATION, check::afterMigrations, check::close);
-            answerRequests();
-            InstanceDeclarations instances = engine.service().instances();
-            var order = new OrderedTypes(engine.service().participant(), definitions, infrastructure.clock());
-            instances.declare(order.declarations());
-            instances.declare(sagas.release.declarations());
-            instances.observe(sagas.release);
-            whenConnectionIsFree(timeout, () -> {
-                if (Sql.transact(infrastructure.database(), order::hasNewType)) {
-                    awaitBroker(timeout);
-                }
-            });
-            instances.observe(order);
-            whenConnectionIsFree(timeout, instances::refresh);
-            whenConnectionIsFree(
-                    timeout, () -> lifecycle.start(Phase.APPLICATION, () -> repeats.start(instances), repeats::close));
-            engine.progress().add(Unfinished.Kind.DUE, repeats::overdue);
+            Commands<I, S> commands = engine.start(new ServiceDefinition<>(
+                    service.participant(),
+                    service.contract(),
+                    decider,
+                    handlers,
+                    service.unjournalled(),
+                    sagas.recoveryWarnings()::of,
+                    !service.repeats.isEmpty()));
+            engine.service().unconsumedQueues.add(service.routing.watchedQueues);
+            requests = engine.startApplication(
+                    new ApplicationParts(
+                            check, definitions, sagas.release, repeats, service.requestFormats, service.answers),
+                    timeout);
             return commands;
         } catch (InterruptedException | RuntimeException e) {
             close();
@@ -164,38 +141,10 @@ final class ServiceParts {
         }
     }
 
-    private interface Step {
-        void run() throws SQLException, InterruptedException;
-    }
-
-    /**
-     * Repeats a step that got no working connection. The consumers are starting by now, and may briefly hold every
-     * connection that the database allows. A pool may also hand out one that the server has closed for being idle.
-     */
-    private static void whenConnectionIsFree(Duration timeout, Step step) throws SQLException, InterruptedException {
-        long began = System.nanoTime();
-        var backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
-        while (true) {
-            try {
-                step.run();
-                return;
-            } catch (SQLException e) {
-                boolean mayPass = Failures.isLostConnection(e)
-                        || Failures.sqlState(e)
-                                .filter(TOO_MANY_CONNECTIONS::equals)
-                                .isPresent();
-                if (!mayPass || System.nanoTime() - began > timeout.toNanos()) {
-                    throw e;
-                }
-                Thread.sleep(backoff.next());
-            }
-        }
-    }
-
     Map<String, Object> health() {
         var health = engine.service().health();
         var guards = new ArrayList<>(sagas.guards());
-        engine.service().handlers().ifPresent(it -> guards.addAll(it.guards()));
+        engine.service().handlers.ifPresent(it -> guards.addAll(it.guards()));
         Guard.describe(guards, health);
         sagas.release.describe(health);
         if (check != null) {
@@ -206,36 +155,42 @@ final class ServiceParts {
 
     synchronized Requests requests() {
         if (requests == null) {
-            requests = engine.service().startRequests(service.requestFormats);
+            requests = engine.startRequests(service.requestFormats);
         }
         return requests;
     }
 
     HeldEvents heldEvents() {
         return new HeldEvents(
-                engine.service().participant(),
-                infrastructure.database(),
-                engine.service().runtime(),
-                infrastructure.clock());
+                engine.service().participant, infrastructure.database(), engine.service().path, infrastructure.clock());
     }
 
     synchronized Operations operations() {
         if (operations == null) {
             operations = new Operations(service, engine, definitions);
-            lifecycle.add(Phase.APPLICATION, operations::close);
+            if (isClosed) {
+                operations.close();
+            }
         }
         return operations;
     }
 
-    void awaitBroker(Duration timeout) throws InterruptedException {
-        String problem = engine.service().runtime().awaitConsuming(timeout);
-        if (problem != null) {
-            throw new IllegalStateException(
-                    "%s did not start consuming within %s: %s".formatted(service.name, timeout, problem));
+    void close() throws InterruptedException {
+        if (check == null) {
+            closeOwnParts();
+        } else {
+            engine.lifecycle().stop();
         }
     }
 
-    void close() throws InterruptedException {
-        lifecycle.stop();
+    private void closeOwnParts() throws InterruptedException {
+        synchronized (this) {
+            isClosed = true;
+            if (operations != null) {
+                operations.close();
+            }
+        }
+        sagas.release.close();
+        commits.close();
     }
 }

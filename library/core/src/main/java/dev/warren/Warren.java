@@ -10,7 +10,6 @@ import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.handlers.Invocation;
 import dev.warren.messaging.outbox.Publisher;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Registry;
@@ -30,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes and consumes events through RabbitMQ, with a transactional outbox and inbox in the service's PostgreSQL
@@ -155,7 +153,7 @@ public final class Warren implements AutoCloseable {
                 .engine()
                 .started()
                 .orElseThrow(() -> new IllegalStateException("The service has not started yet"));
-        var description = new Description(service.participant(), service.contract());
+        var description = new Description(service.participant, service.contract);
         return new Warren(new ServiceParts(description, messaging.engine(), null));
     }
 
@@ -240,7 +238,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalArgumentException if a header's name is reserved for Warren, CloudEvents, tracing or the broker
      */
     public void publish(Connection transaction, Object event, Map<String, String> headers) throws SQLException {
-        publisher.publish(transaction, event, headers, currentInvocation());
+        publisher.publish(transaction, event, headers, parts.sagas.handling());
     }
 
     /**
@@ -253,13 +251,6 @@ public final class Warren implements AutoCloseable {
      */
     public void reply(Connection transaction, UUID command, Object event) throws SQLException {
         publish(transaction, event, Map.of(Publisher.IN_REPLY_TO, command.toString()));
-    }
-
-    private @Nullable Invocation currentInvocation() {
-        return engine.started()
-                .flatMap(RunningService::handlers)
-                .map(Handlers::current)
-                .orElse(null);
     }
 
     /**
@@ -277,7 +268,7 @@ public final class Warren implements AutoCloseable {
     /** Like {@link #publishAt(Instant, Connection, Object)}, with headers. */
     public UUID publishAt(Instant due, Connection transaction, Object event, Map<String, String> headers)
             throws SQLException {
-        return publisher.publishAt(due, transaction, event, headers, currentInvocation());
+        return publisher.publishAt(due, transaction, event, headers, parts.sagas.handling());
     }
 
     /**
@@ -318,7 +309,7 @@ public final class Warren implements AutoCloseable {
      * @throws IllegalStateException if the timeout expires; the message contains the reason
      */
     public void awaitBroker(Duration timeout) throws InterruptedException {
-        parts.awaitBroker(timeout);
+        engine.service().awaitBroker(timeout);
     }
 
     /**
@@ -340,7 +331,7 @@ public final class Warren implements AutoCloseable {
                         parts.service.participant(),
                         parts.infrastructure,
                         engine.service().openDeliveries(),
-                        engine.service()::lastFailure)
+                        engine.service().path.deliveries::lastFailure)
                 .awaitNone(began, timeout);
     }
 
@@ -367,14 +358,14 @@ public final class Warren implements AutoCloseable {
 
     private Handlers handlers() {
         return engine.service()
-                .handlers()
+                .handlers
                 .orElseThrow(() -> new IllegalArgumentException(
                         parts.service.name + " uses a decider, so it has no handlers to pause or resume"));
     }
 
     /** Returns the service registry, which lists the running instances of all services. */
     public Registry registry() {
-        return engine.service().registry();
+        return engine.service().registry;
     }
 
     /** Returns access to the ordered events that are waiting for an earlier event. */
@@ -384,12 +375,12 @@ public final class Warren implements AutoCloseable {
 
     /** Returns access to the messages that could not be handled, to inspect, edit, redrive or discard them. */
     public DeadLetters deadLetters() {
-        return engine.service().deadLetters();
+        return engine.service().deadLetters;
     }
 
     /** Returns access to the events that are missing after a restore, a fail-over or a move to another broker. */
     public Recovery recovery() {
-        return engine.service().recovery();
+        return engine.service().recovery;
     }
 
     /**
@@ -420,10 +411,10 @@ public final class Warren implements AutoCloseable {
     /**
      * Returns whether this instance should receive traffic; use it for a readiness probe. It is not ready while the
      * database is unavailable, or while it is connected to the broker but cannot consume from its queue. It stays ready
-     * during a broker outage, because published events wait in the outbox.
+     * during a broker outage, because published events wait in the outbox. It is false once {@link #close} is called.
      */
     public boolean isReady() {
-        return engine.service().isReady();
+        return engine.isReady();
     }
 
     /**
@@ -432,7 +423,7 @@ public final class Warren implements AutoCloseable {
      * seconds, or if this service's start failed halfway. An outage of the database or the broker does not change it.
      */
     public boolean isAlive() {
-        return engine.service().runtime().isAlive();
+        return engine.service().path.isAlive();
     }
 
     /**

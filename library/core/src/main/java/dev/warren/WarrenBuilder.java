@@ -17,28 +17,19 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.States;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Tls;
-import dev.warren.messaging.check.Deployment;
-import dev.warren.messaging.check.DeploymentCheck;
-import dev.warren.messaging.check.StartupCheck;
-import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.encoding.CheckedCodec;
-import dev.warren.messaging.encoding.EventTypes;
 import dev.warren.messaging.encoding.FrameworkHeaders;
 import dev.warren.messaging.encoding.Jackson2Codec;
 import dev.warren.messaging.handlers.Listener;
 import dev.warren.messaging.recurring.Repeat;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Request;
-import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.topology.Definitions;
-import dev.warren.messaging.topology.TopologySettings;
 import dev.warren.messaging.tracing.Tracing;
 import dev.warren.saga.DeciderDefinition;
 import dev.warren.saga.Effect;
 import dev.warren.saga.EffectHandler;
 import dev.warren.saga.SagaDefinition;
-import dev.warren.saga.store.ReleaseCheck;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.sql.SQLException;
@@ -54,7 +45,6 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Configures and starts a service. Obtain a builder from {@link Warren#service}. Only {@link #database} and
@@ -71,7 +61,7 @@ public final class WarrenBuilder {
 
     WarrenBuilder(String name) {
         service = new Description(name);
-        engine = new EngineOptions(name);
+        engine = new EngineOptions(service);
     }
 
     /** Sets the service's PostgreSQL database. Warren creates its outbox, inbox and other tables there. */
@@ -178,7 +168,8 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the type already has an unnamed handler
      */
     public <E> WarrenBuilder handler(Class<E> event, Consumer<HandlerBuilder<E>> options) {
-        return add(null, event, options);
+        service.addHandler(null, event, options);
+        return this;
     }
 
     /**
@@ -190,33 +181,8 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the name is invalid or is already used for this event type
      */
     public <E> WarrenBuilder handler(String name, Class<E> event, Consumer<HandlerBuilder<E>> options) {
-        return add(Objects.requireNonNull(name, "name"), event, options);
-    }
-
-    @SuppressWarnings("unchecked") // a permitted subclass of E is an E
-    private <E> WarrenBuilder add(@Nullable String name, Class<E> type, Consumer<HandlerBuilder<E>> options) {
-        for (Class<?> event : EventTypes.of(type, service::isEvent)) {
-            var handler = new HandlerBuilder<>(name, (Class<E>) event);
-            add(handler, options);
-            if (name == null && event != type) {
-                handler.limits = handler.limits.sharedBy(type);
-            }
-        }
+        service.addHandler(Objects.requireNonNull(name, "name"), event, options);
         return this;
-    }
-
-    private <E> WarrenBuilder add(HandlerBuilder<E> handler, Consumer<HandlerBuilder<E>> options) {
-        if (service.handlers.stream()
-                .anyMatch(it -> it.event().equals(handler.event()) && Objects.equals(it.name(), handler.name()))) {
-            throw new IllegalArgumentException(
-                    "%s already has a handler%s; give each additional handler a different name"
-                            .formatted(
-                                    handler.event().getName(),
-                                    handler.name() == null ? "" : " named " + handler.name()));
-        }
-        options.accept(handler);
-        service.handlers.add(handler);
-        return consumes(handler.event());
     }
 
     /**
@@ -275,11 +241,7 @@ public final class WarrenBuilder {
      * @return the problems, each with its number of instances; empty if there are none
      */
     public List<String> checkSagas() throws SQLException {
-        return Sql.transact(engine.tables(), storedSagas()::problems);
-    }
-
-    private ReleaseCheck storedSagas() {
-        return new ReleaseCheck(service.sagas.programs(service.codec, service.events()), service.sagas.removed);
+        return engine.checkSagas();
     }
 
     /**
@@ -294,15 +256,7 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the configuration is incomplete or inconsistent
      */
     public List<String> check() throws InterruptedException {
-        if (!service.handlers.isEmpty() || !service.sagas.isEmpty()) {
-            service.requireHandlers();
-        }
-        service.requireReadableEvents();
-        return DeploymentCheck.run(deployment(), storedSagas()::problems, startupTimeout);
-    }
-
-    private Deployment deployment() {
-        return engine.deployment(service, definitions("/"));
+        return engine.check(startupTimeout);
     }
 
     /** Adds an interceptor around every handler. The one added first is the outermost. */
@@ -349,13 +303,8 @@ public final class WarrenBuilder {
      * @throws IllegalArgumentException if the old version already has an upcast, or the upcasts form a cycle
      */
     public <O, N> WarrenBuilder upcast(Class<O> old, Class<N> newer, Function<? super O, ? extends N> convert) {
-        if (service.upcasts.containsKey(old) || service.upcast(newer).equals(old)) {
-            throw new IllegalArgumentException(
-                    "%s cannot be upcast to %s. Each old version needs exactly one upcast, which leads to a newer version"
-                            .formatted(old.getName(), newer.getName()));
-        }
-        service.upcasts.put(old, new Events.Upcast(newer, event -> convert.apply(old.cast(event))));
-        return consumes(old, service.upcast(newer));
+        service.addUpcast(old, newer, convert);
+        return this;
     }
 
     /**
@@ -527,7 +476,7 @@ public final class WarrenBuilder {
      */
     @API(status = API.Status.INTERNAL)
     public void checkEventClasses() {
-        service.requireReadableEvents();
+        service.check().requireReadableEvents();
     }
 
     /** Sets the registry for Warren's metrics, which {@link Warren#close} removes. The default is Micrometer's global registry. */
@@ -582,10 +531,10 @@ public final class WarrenBuilder {
      *     service's own queues
      */
     public Warren start() throws InterruptedException {
-        service.requireHandlers();
-        service.requireReadableEvents();
-        var parts = newParts();
-        parts.start(parts::serveHandlers, startupTimeout);
+        service.check().requireHandlers();
+        service.check().requireReadableEvents();
+        var parts = engine.newParts();
+        parts.startHandlers(startupTimeout);
         return new Warren(parts);
     }
 
@@ -613,23 +562,12 @@ public final class WarrenBuilder {
     private <K extends Comparable<K>, S, I, F> Saga<I, S> startDecider(
             Decider<K, S, I, F> decider, States<K, S, I> states, Optional<Effects<I, F>> effects)
             throws InterruptedException {
-        service.requireNoHandlers();
-        service.requireReadableEvents();
-        var parts = newParts();
+        service.check().requireNoHandlers();
+        service.check().requireReadableEvents();
+        var parts = engine.newParts();
         Commands<I, S> commands = parts.start(
-                () -> parts.engine.start(new Service<>(participant(), contract(), decider, states, effects), null),
-                startupTimeout);
+                Optional.of(new Service<>(participant(), contract(), decider, states, effects)), null, startupTimeout);
         return new Saga<>(new Warren(parts), commands);
-    }
-
-    private ServiceParts newParts() throws InterruptedException {
-        Engine created = engine.newEngine();
-        try {
-            return new ServiceParts(service, created, new StartupCheck(deployment()));
-        } catch (RuntimeException e) {
-            created.lifecycle().stop();
-            throw e;
-        }
     }
 
     /**
@@ -648,11 +586,7 @@ public final class WarrenBuilder {
      * user's password. The virtual host must exist.
      */
     public String definitions(String vhost) {
-        return Definitions.of(
-                vhost,
-                participant(),
-                contract(),
-                engine.read(TopologySettings.class).journal());
+        return engine.definitions(vhost);
     }
 
     /** Returns the description of the service from which its exchanges, queues and bindings are derived. */

@@ -17,6 +17,7 @@ import dev.warren.local.Jvm;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -24,9 +25,11 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -40,6 +43,10 @@ import org.slf4j.Marker;
 
 @Tag("slow")
 class SupervisionIT {
+    /** They belong to the pool or the process, and start with their first user. */
+    private static final String SHARED_THREADS =
+            "HikariPool.*|PostgreSQL.*|ForkJoinPool.*|HttpClient.*|CompletableFuture.*|(socket|database)-watchdog";
+
     private static volatile Object[] ballast;
 
     @AutoClose
@@ -146,6 +153,39 @@ class SupervisionIT {
         warren.close();
 
         await().untilAsserted(() -> assertThat(threads()).noneMatch(it -> it.contains("kiosk")));
+    }
+
+    @Test
+    void a_closed_service_is_not_ready_and_leaves_no_thread_and_no_meter() throws Exception {
+        var meters = new SimpleMeterRegistry();
+        var saga = SagaDefinition.of("job", Job.class, Job::name)
+                .step("wait", step -> step.completesOn(Job.class).timeout(Duration.ofHours(1)));
+        var service = workshop.service()
+                .meterRegistry(meters)
+                .saga(saga)
+                .on(Note.class, (note, it) -> Workshop.store(it, note.name()));
+        // A thread belongs to the group of its creator, which tells this service's threads from those of other tests.
+        var group = new ThreadGroup("service");
+        var start = new FutureTask<>(() -> workshop.start(service));
+        Thread.ofPlatform().group(group).start(start);
+        Warren warren = start.get();
+        publish(warren, new Note("a"));
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("a"));
+        assertThat(threads(group)).contains("relay", "batches", "dead-letters");
+        assertThat(meters.getMeters()).isNotEmpty();
+
+        warren.close();
+
+        assertThat(warren.isReady()).isFalse();
+        assertThat(meters.getMeters()).isEmpty();
+        await().untilAsserted(() -> assertThat(threads(group)).allMatch(it -> it.matches(SHARED_THREADS)));
+    }
+
+    private static List<String> threads(ThreadGroup group) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> group.equals(it.getThreadGroup()))
+                .map(Thread::getName)
+                .toList();
     }
 
     @Test

@@ -24,7 +24,8 @@ import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.retention.AgedRows;
 import dev.warren.messaging.runtime.Dependencies;
 import dev.warren.messaging.runtime.Engine;
-import dev.warren.messaging.runtime.RunningService;
+import dev.warren.messaging.runtime.EngineSettings;
+import dev.warren.messaging.runtime.ServiceDefinition;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.tracing.Tracing;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class Messaging implements AutoCloseable {
 
     /** The record classes that define all {@code messaging.*} settings. */
-    public static final List<Class<? extends Record>> SETTINGS = Engine.SETTINGS;
+    public static final List<Class<? extends Record>> SETTINGS = EngineSettings.GROUPS;
 
     private final Engine engine;
 
@@ -180,7 +181,8 @@ public final class Messaging implements AutoCloseable {
     @API(status = API.Status.INTERNAL)
     public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
             Service<E, K, S, I, F> service, Handlers.@Nullable Application application) {
-        return engine.start(service, application);
+        return engine.start(
+                new ServiceDefinition<>(service.participant(), service.contract(), Optional.of(service), application));
     }
 
     /**
@@ -190,7 +192,8 @@ public final class Messaging implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public <E> void start(Participant participant, Contract<E> contract, Handlers.Application application) {
-        engine.start(participant, contract, application);
+        engine.start(new ServiceDefinition<E, String, Object, Object, Object>(
+                participant, contract, Optional.empty(), application));
     }
 
     /**
@@ -205,7 +208,7 @@ public final class Messaging implements AutoCloseable {
 
     /** Starts and returns the client that sends requests to other services. Call it once, after {@code serve}. */
     public Requests requests(Formats formats) {
-        return engine.service().startRequests(formats);
+        return engine.startRequests(formats);
     }
 
     /** @deprecated Use {@link #requests}. */
@@ -220,7 +223,7 @@ public final class Messaging implements AutoCloseable {
      * @throws IllegalArgumentException if the handlers do not match {@link Participant#answers()}
      */
     public void answer(Formats formats, List<Answer<?, ?>> answers) {
-        engine.service().startAnswering(formats, answers);
+        engine.startAnswering(formats, answers);
     }
 
     /**
@@ -263,7 +266,7 @@ public final class Messaging implements AutoCloseable {
     /** @hidden */
     @API(status = API.Status.INTERNAL)
     public Participant participant() {
-        return engine.service().participant();
+        return engine.service().participant;
     }
 
     /** @hidden */
@@ -285,7 +288,7 @@ public final class Messaging implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public Optional<ServiceRuntime<?, ?, ?, ?, ?>> runtime() {
-        return engine.started().map(RunningService::runtime);
+        return engine.started().map(it -> new ServiceRuntime<>(it.consumers, engine.lifecycle()));
     }
 
     /**
@@ -295,12 +298,12 @@ public final class Messaging implements AutoCloseable {
      */
     @API(status = API.Status.INTERNAL)
     public Optional<Handlers> handlers() {
-        return engine.started().flatMap(RunningService::handlers);
+        return engine.started().flatMap(it -> it.handlers);
     }
 
     /** Returns the service registry, or empty before {@code serve} is called. */
     public Optional<Registry> registry() {
-        return engine.started().map(RunningService::registry);
+        return engine.started().map(it -> it.registry);
     }
 
     /**
@@ -309,7 +312,7 @@ public final class Messaging implements AutoCloseable {
      * @throws IOException if the broker is unavailable, has no such queue, or hides it from this service's user
      */
     public long queueLength(String queue) throws IOException {
-        Channel channel = engine.service().links().consuming().channel();
+        Channel channel = engine.service().path.links().consuming().channel();
         try {
             return channel.messageCount(queue);
         } finally {
@@ -319,12 +322,12 @@ public final class Messaging implements AutoCloseable {
 
     /** Returns access to the service's dead letters, or empty before {@code serve} is called. */
     public Optional<DeadLetters> deadLetters() {
-        return engine.started().map(RunningService::deadLetters);
+        return engine.started().map(it -> it.deadLetters);
     }
 
     /** Returns access to the service's missing events, or empty before {@code serve} is called. */
     public Optional<Recovery> recovery() {
-        return engine.started().map(RunningService::recovery);
+        return engine.started().map(it -> it.recovery);
     }
 
     /**
@@ -347,7 +350,7 @@ public final class Messaging implements AutoCloseable {
      * commands are still accepted and their events wait in the outbox.
      */
     public boolean isReady() {
-        return engine.started().filter(RunningService::isReady).isPresent();
+        return engine.isReady();
     }
 
     /**
@@ -355,7 +358,7 @@ public final class Messaging implements AutoCloseable {
      * often while this is true.
      */
     public boolean isIdle() {
-        return runtime().filter(ServiceRuntime::isAtRest).isPresent();
+        return engine.started().filter(it -> it.path.isAtRest()).isPresent();
     }
 
     /** @deprecated Use {@link #isIdle}. */

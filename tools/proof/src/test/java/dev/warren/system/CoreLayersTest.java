@@ -8,6 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.warren.Warren;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.batch.ServiceRuntime;
+import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.supervision.Lifecycle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +45,29 @@ class CoreLayersTest {
                 .isEmpty();
     }
 
+    @Test
+    void only_the_engine_starts_the_parts_of_a_service() {
+        assertThat(callers(Lifecycle.class, "start|add")).containsOnly("Engine", "Lifecycle");
+    }
+
+    @Test
+    void only_the_failure_policy_and_its_test_write_tell_an_outage_from_another_failure() {
+        assertThat(callers(Failures.class, "of|isAmbiguous|isLostConnection"))
+                .containsOnly("FailurePolicy", "Availability", "Failures");
+    }
+
+    private static List<String> callers(Class<?> type, String methods) {
+        return CORE.get(type).getAccessesToSelf().stream()
+                .filter(it -> it.getName().matches(methods))
+                .map(it -> it.getOriginOwner().getSimpleName())
+                .toList();
+    }
+
     private static String packageOf(JavaClass type) {
         String outermost = type.getBaseComponentType().getName().split("\\$", 2)[0];
-        return outermost.equals(Messaging.class.getName()) ? ROOT : type.getPackageName();
+        return outermost.equals(Messaging.class.getName()) || type.isEquivalentTo(ServiceRuntime.class)
+                ? ROOT
+                : type.getPackageName();
     }
 
     private static List<String> packages() throws IOException {

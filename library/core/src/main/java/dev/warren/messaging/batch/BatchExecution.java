@@ -4,14 +4,14 @@ import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Kind;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.log.ProblemLog;
 import dev.warren.messaging.retry.FailedMessages.Failure;
-import dev.warren.messaging.retry.FailurePolicy;
-import dev.warren.messaging.retry.FailurePolicy.Action;
-import dev.warren.messaging.retry.FailurePolicy.Kind;
-import dev.warren.messaging.retry.FailurePolicy.Verdict;
-import dev.warren.messaging.retry.FailurePolicy.Work;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.tracing.Tracing;
 import java.sql.SQLException;
@@ -85,7 +85,7 @@ final class BatchExecution<I, S> {
                 if (isOutage) {
                     pauseForOutage(verdict.cause());
                 }
-                if (isOutage || Failures.isLostConnection(e)) {
+                if (isOutage || verdict.kind().isConnectionGone()) {
                     // The commit may have succeeded, and no inbox keeps a command from being applied twice.
                     batch = batch.stream()
                             .filter(arrival -> !isRefused(arrival, e) && !Intake.isStale(arrival))
@@ -176,7 +176,7 @@ final class BatchExecution<I, S> {
         switch (arrival) {
             case Arrival.Event<I, S> event -> {
                 // After a timeout nothing is committed, and the inbox row may be what is locked.
-                boolean mayHaveCommitted = !Failures.isAmbiguous(cause) || Failures.isLostConnection(cause);
+                boolean mayHaveCommitted = FailurePolicy.kindOf(cause) != Kind.TIMEOUT;
                 Retries retries = transaction.service().decider().retries(event.input());
                 event.incoming().settle(Outcome.Failed.inTransaction(cause, retries, mayHaveCommitted));
                 transaction.clear(event);

@@ -15,8 +15,8 @@ import dev.warren.messaging.outbox.OutboxSweep;
 import dev.warren.messaging.outbox.Publishing;
 import dev.warren.messaging.time.Machine;
 import java.sql.SQLException;
-import java.util.Optional;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The service's database and the runtime's own tables in it. */
 @API(status = INTERNAL)
@@ -36,12 +36,8 @@ public record Database(
         return states.isPipelined() ? Availability.callPipelined(transactions, work) : run(work);
     }
 
-    ServiceContext contextOf(Participant service, Machine machine, OutboxSweep sweep) {
+    @ApiStatus.Internal
+    public ServiceContext contextOf(Participant service, Machine machine, OutboxSweep sweep) {
         return new ServiceContext(service, transactions, inbox, outbox, suspects, machine, sweep::relay);
-    }
-
-    /** See {@link Availability#outage}. */
-    Optional<Throwable> outage(Throwable failure) {
-        return Availability.outage(transactions, failure);
     }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * a thread runs {@linkplain BarrierRound rounds} for its queues, and passes on the time up to which deadlines may expire.
  * It does not matter why the messages wait. Thread-safe.
  */
-final class DeadlineBarrier {
+@ApiStatus.Internal
+public final class DeadlineBarrier {
 
     /** Stands for the handler name of a decider that has its own table. */
     static final String DECIDER = "";
@@ -65,7 +67,7 @@ final class DeadlineBarrier {
     private volatile boolean isStopped;
 
     /** Call it when the deliveries have all their routes. */
-    DeadlineBarrier(
+    public DeadlineBarrier(
             Participant service,
             Resources resources,
             Deliveries deliveries,

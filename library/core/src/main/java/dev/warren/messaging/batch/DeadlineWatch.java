@@ -1,6 +1,10 @@
 package dev.warren.messaging.batch;
 
 import dev.warren.messaging.States;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.health.Unfinished;
@@ -188,9 +192,11 @@ final class DeadlineWatch<S, I> {
             isPauseUncounted &= !isExtending;
             problems.allEnded("The periodic check of deadlines is working again");
         } catch (SQLException | RuntimeException e) {
-            if (Failures.of(e) == Failures.OUTAGE) {
+            Verdict verdict = FailurePolicy.of(Work.DEADLINE_POLL, database.transactions())
+                    .classify(e);
+            if (verdict.kind().mayBeOutage()) {
                 outageCounted = false;
-                if (Failures.isLostConnection(e) || database.outage(e).isPresent()) {
+                if (verdict.action() == Action.OUTAGE) {
                     polls.hurry();
                     throw e;
                 }

@@ -1,9 +1,11 @@
 package dev.warren.messaging.batch;
 
+import dev.warren.messaging.Commands;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.consume.MessageMeters;
 import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.effects.EffectRunner;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.health.ProgressMonitor;
@@ -20,6 +22,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>While the database is unavailable, events wait unacknowledged and commands are refused at once. While the dependency
  * of the effects is down, events wait as well, but commands, results and deadlines continue.
  */
-final class DeciderLoop<K extends Comparable<K>, S, I, F> {
+@ApiStatus.Internal
+public final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
     /** How long the loop waits for arrivals before it checks for deadlines. */
@@ -54,13 +60,13 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     private final Executor betweenBatches = dryRuns::add;
     final Intake<I, S> intake;
     final DeadlineWatch<S, I> deadlines;
-    final Optional<EffectRunner<I, F>> effects;
+    public final Optional<EffectRunner<I, F>> effects;
 
     /** A field, so that a restart gives it back if there was no memory to do that at once. */
     private List<Arrival<I, S>> unfinished = List.of();
 
     /** @throws IllegalArgumentException if {@code messaging.versions} names what cannot be published */
-    DeciderLoop(
+    public DeciderLoop(
             Service<?, K, S, I, F> service,
             MessagingConfiguration configuration,
             BatchLoop.Surroundings surroundings,
@@ -89,20 +95,51 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
         execution = new BatchExecution<>(transaction, intake, batchSize, stopping);
     }
 
-    Route route(Recipient recipient, String queue) {
+    public Route route(Recipient recipient, String queue) {
         return new DeciderRoute<>(recipient, queue, transaction, intake, betweenBatches, Set.of());
     }
 
     /** Keeps the deadlines behind the waiting messages, and reports those that wait for long. Call it before {@link #run}. */
-    void watchDeadlines(DeadlineBarrier messages, ProgressMonitor progress) {
+    public void watchDeadlines(DeadlineBarrier messages, ProgressMonitor progress) {
         barrier = Optional.of(messages);
         due.waitBehind(messages);
         progress.add(Kind.DUE, () -> deadlines.unfinished(machine.now()));
         progress.add(Kind.DUE, messages::unfinished);
     }
 
+    public Commands<I, S> commands() {
+        return intake;
+    }
+
+    /** Extends the deadlines by the service's downtime, and then accepts commands. The tables must exist. */
+    public void open(DataSource database) {
+        deadlines.countDowntime(Database.of(Transactions.of(database)), machine.now());
+        intake.open();
+    }
+
+    public @Nullable String databaseProblem() {
+        return intake.trouble();
+    }
+
+    public long overdueDeadlines() {
+        return deadlines.overdue();
+    }
+
+    public void expectDeadline() {
+        deadlines.decided();
+    }
+
+    public boolean isIdle() {
+        return deadlines.isIdle();
+    }
+
+    public DeciderPause newPause(DataSource database) {
+        var service = transaction.service();
+        return new DeciderPause(service.participant().name(), database, service.states(), deadlines);
+    }
+
     /** Runs until it is stopped and has finished what it took. */
-    void run() throws InterruptedException {
+    public void run() throws InterruptedException {
         // Through the intake, so that a deadline does not overtake the results and commands that wait there.
         barrier.ifPresent(it -> it.start((handler, time) -> intake.addAction(() -> due.handledUntil(handler, time))));
         try {
@@ -119,7 +156,7 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
         }
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return stopping.getCount() == 0;
     }
 
@@ -131,7 +168,7 @@ final class DeciderLoop<K extends Comparable<K>, S, I, F> {
     }
 
     /** Takes no more commands, waits for running effects, and then has the loop finish what has arrived. */
-    void stop(Duration effectsLimit) throws InterruptedException {
+    public void stop(Duration effectsLimit) throws InterruptedException {
         intake.stop();
         barrier.ifPresent(DeadlineBarrier::stop);
         if (effects.isPresent()) {

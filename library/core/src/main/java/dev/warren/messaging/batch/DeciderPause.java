@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,12 +19,13 @@ import org.slf4j.LoggerFactory;
  * An operator's pause of a service that has only a decider. It is stored under the service's name. Deadlines wait too,
  * because the replies that would meet them are in the queue. Commands and running effects continue. Thread-safe.
  */
-final class DeciderPause {
+@ApiStatus.Internal
+public final class DeciderPause {
 
     private static final Logger log = LoggerFactory.getLogger(DeciderPause.class);
 
-    final ServicePauses pauses;
-    final Optional<String> refusal;
+    public final ServicePauses pauses;
+    public final Optional<String> refusal;
     private final String service;
     private final DeadlineWatch<?, ?> deadlines;
     private volatile boolean isPaused;
@@ -52,7 +54,7 @@ final class DeciderPause {
                 .noneMatch(it -> it.getName().equals(method) && it.getDeclaringClass() == States.class);
     }
 
-    void measure(MeterRegistry meters) {
+    public void measure(MeterRegistry meters) {
         Gauge.builder("warren.handler.paused", this, it -> it.isPaused ? 1 : 0)
                 .description("1 while a handler is paused in this instance")
                 .tag("handler", service)
@@ -68,12 +70,12 @@ final class DeciderPause {
         }
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return isPaused;
     }
 
     /** Reads the pause before the first delivery, and then with each poll of the deadlines, which saves a transaction. */
-    void start() throws SQLException {
+    public void start() throws SQLException {
         try {
             pauses.refresh();
         } catch (InterruptedException e) {
@@ -87,7 +89,7 @@ final class DeciderPause {
     }
 
     /** Returns a gate that is also closed during the pause. */
-    Listener.Gate and(Listener.Gate other) {
+    public Listener.Gate and(Listener.Gate other) {
         return new Listener.Gate() {
             @Override
             public boolean isOpen(boolean isConsuming) {

@@ -2,7 +2,10 @@ package dev.warren.messaging.consume;
 
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Availability;
-import dev.warren.messaging.database.Failures;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Forecast;
@@ -10,6 +13,7 @@ import dev.warren.messaging.retry.FailedMessages.Failure;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Queue;
@@ -57,17 +61,19 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
 
     /** An event sees what those before it have stored, back to the last that ended a transaction. */
     private List<String> addFailures(Queue<IncomingEvent> events, List<String> reasons) {
-        int leftAtLostConnection = -1;
+        var policyByPosition = new HashMap<Integer, FailurePolicy>();
         while (!events.isEmpty()) {
             Throwable failure = runUntilFailure(events, reasons);
             if (failure == null) {
                 break;
             }
-            requireDatabase(failure);
-            if (Failures.isLostConnection(failure) && leftAtLostConnection != events.size()) {
-                // One lost connection says nothing about the event.
-                leftAtLostConnection = events.size();
-            } else {
+            Verdict verdict = policyByPosition
+                    .computeIfAbsent(events.size(), it -> FailurePolicy.of(Work.DRY_RUN, transactions))
+                    .classify(failure);
+            if (verdict.action() == Action.OUTAGE) {
+                throw new IllegalStateException("The database is unavailable", verdict.cause());
+            }
+            if (verdict.action() == Action.FAIL) {
                 events.remove();
                 if (!(failure instanceof AcknowledgeException)) {
                     reasons.add(Failure.reasonOf(failure));
@@ -99,15 +105,5 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
             }
         }
         return failure.get();
-    }
-
-    private void requireDatabase(Throwable failure) {
-        try {
-            if (Failures.of(failure) == Failures.OUTAGE) {
-                Availability.require(transactions);
-            }
-        } catch (SQLException e) {
-            throw new IllegalStateException("The database is unavailable", e);
-        }
     }
 }

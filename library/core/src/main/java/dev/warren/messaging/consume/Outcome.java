@@ -3,8 +3,8 @@ package dev.warren.messaging.consume;
 import dev.warren.messaging.ContradictionException;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.events.UnreadableMessageException;
+import dev.warren.messaging.retry.FailedMessages;
 import dev.warren.messaging.retry.FailedMessages.Failure;
-import dev.warren.messaging.retry.FailurePolicy;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,7 @@ public sealed interface Outcome {
 
         /** Returns whether the exception is of a kind that is never retried. */
         public boolean isCausedByMessage() {
-            return cause != null && FailurePolicy.isDeadLetter(cause, retries);
+            return cause != null && FailedMessages.isDeadLetter(cause, retries);
         }
 
         /** Null where the reason says it all. */

@@ -94,15 +94,9 @@ public final class Availability {
      * @return the cause of the outage, or empty if there is none
      */
     public static Optional<Throwable> outage(Transactions transactions, Throwable failure) {
-        if (!Failures.isAmbiguous(failure)) {
-            return Failures.of(failure) == Failures.OUTAGE ? Optional.of(failure) : Optional.empty();
-        }
-        try {
-            require(transactions);
-            return Optional.empty();
-        } catch (SQLException | RuntimeException e) {
-            return Optional.of(e);
-        }
+        var verdict =
+                FailurePolicy.of(FailurePolicy.Work.OUTBOX_SWEEP, transactions).classify(failure);
+        return verdict.action() == FailurePolicy.Action.OUTAGE ? Optional.of(verdict.cause()) : Optional.empty();
     }
 
     /** Like {@link #run}, and returns the result. Fails if the work has left the transaction aborted. */

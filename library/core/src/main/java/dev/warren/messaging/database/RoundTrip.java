@@ -27,7 +27,7 @@ final class RoundTrip {
     final ConnectionWatchdog.Source source;
     final boolean isRepeatable;
     private final Thread user;
-    private final Driver.Internals internals;
+    private final DriverInternals internals;
     private final long began;
     private volatile long probedAt;
     private volatile boolean wasWorking;
@@ -50,7 +50,7 @@ final class RoundTrip {
             Thread user,
             boolean isRepeatable,
             long began,
-            Driver.Internals internals) {
+            DriverInternals internals) {
         this.internals = internals;
         this.began = began;
         this.probedAt = began;

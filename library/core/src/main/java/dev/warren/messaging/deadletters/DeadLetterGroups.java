@@ -83,7 +83,7 @@ public final class DeadLetterGroups {
 
     /** Returns the groups from the largest to the smallest, and skips the first {@code from}. */
     public List<Group> list(long from, int limit) throws SQLException {
-        return Sql.select(database, GROUPS, DeadLetterGroups::group, letters.service(), from, limit);
+        return Sql.select(database, GROUPS, DeadLetterGroups::group, letters.store.participant.name(), from, limit);
     }
 
     /** Returns the dead letters of a group, newest first, starting below an id. */
@@ -93,7 +93,7 @@ public final class DeadLetterGroups {
                 database,
                 select,
                 DeadLetterGroups::member,
-                letters.service(),
+                letters.store.participant.name(),
                 key,
                 below == null ? new UUID(-1, -1) : below,
                 limit);
@@ -102,12 +102,12 @@ public final class DeadLetterGroups {
     /** Returns these dead letters, the parked ones first. */
     public List<Member> find(List<UUID> ids) throws SQLException {
         String select = MEMBER + OWN + "id = any(?) order by status <> 'PARKED', id desc";
-        return Sql.select(database, select, DeadLetterGroups::member, letters.service(), Sql.ids(ids));
+        return Sql.select(database, select, DeadLetterGroups::member, letters.store.participant.name(), Sql.ids(ids));
     }
 
     /** Returns the ids of the parked dead letters that match, oldest first. */
     public List<UUID> matching(Filter filter) throws SQLException {
-        return letters.parkedIds(filter);
+        return letters.store.parkedIds(filter);
     }
 
     /** Returns the ids of a group's oldest dead letters. */
@@ -116,32 +116,32 @@ public final class DeadLetterGroups {
                 database,
                 "select id" + IN_GROUP + "order by id limit ?",
                 row -> row.id("id"),
-                letters.service(),
+                letters.store.participant.name(),
                 key,
                 limit);
     }
 
     /** Like {@link DeadLetters#forecast(Filter, boolean)}, for these dead letters. */
     public Forecast forecast(List<UUID> ids, boolean force) throws SQLException, InterruptedException {
-        return letters.forecast(ids, force);
+        return letters.actions.forecast(ids, force);
     }
 
     /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for a whole group. */
     public Redrive redrive(long key, boolean force, String actor) throws SQLException {
-        return letters.redrive(oldest(key, Integer.MAX_VALUE), force, actor);
+        return letters.redrives.start(oldest(key, Integer.MAX_VALUE), force, actor);
     }
 
     /** Like {@link DeadLetters#redrive(Filter, boolean, String)}, for these dead letters. */
     public Redrive redrive(List<UUID> ids, boolean force, String actor) throws SQLException {
-        return letters.redrive(ids, force, actor);
+        return letters.redrives.start(ids, force, actor);
     }
 
     /** Discards those that are still parked, and returns their number. Commits in batches. */
     public int discard(List<UUID> ids, String reason, String actor) throws SQLException {
         int discarded = 0;
         for (int from = 0; from < ids.size(); from += DISCARDED_AT_ONCE) {
-            discarded +=
-                    letters.discard(ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
+            discarded += letters.actions.discard(
+                    ids.subList(from, Math.min(ids.size(), from + DISCARDED_AT_ONCE)), reason, actor);
         }
         return discarded;
     }

@@ -7,11 +7,11 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Listener;
 import dev.warren.messaging.broker.Listener.Upkeep;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.log.ProblemLog;
-import dev.warren.messaging.retry.FailurePolicy;
-import dev.warren.messaging.retry.FailurePolicy.Action;
-import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class Drain implements AutoCloseable {
     private static final Duration STOP = Duration.ofSeconds(1);
 
     private final ProblemLog problems = new ProblemLog(log);
-    private final DeadLetters letters;
+    private final DeadLetterStore letters;
     private final Listener listener;
     private final BooleanSupplier isAtRest;
     private final Thread thread;
@@ -46,7 +46,7 @@ final class Drain implements AutoCloseable {
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private volatile boolean isOutage;
 
-    Drain(Link link, String queue, DeadLetters letters, BooleanSupplier isAtRest) {
+    Drain(Link link, String queue, DeadLetterStore letters, BooleanSupplier isAtRest) {
         this.isAtRest = isAtRest;
         this.letters = letters;
         this.listener = new Listener(link, queue, AT_ONCE, new Upkeep() {}, waiting::add);

@@ -8,6 +8,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
 import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.messaging.limit.RateLimit;
+import dev.warren.messaging.supervision.Supervisor;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,10 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Redrives of many: canaries first. One at a time for a service, whatever the number of its instances. */
-final class Redrives implements AutoCloseable {
+final class Redrives {
 
     private static final Logger log = LoggerFactory.getLogger(Redrives.class);
     private static final Duration LOOK = Duration.ofMillis(100);
+
+    /** Enough for a redrive to record its end before the application closes its pool. */
+    private static final Duration STOP = Duration.ofMillis(1500);
 
     /** A redrive stops if none of its messages is handled or parked again for this long. */
     private static final Duration ANSWER = Duration.ofSeconds(60);
@@ -55,15 +59,18 @@ final class Redrives implements AutoCloseable {
             where id = substring(outcome from 'dead letter ([0-9a-f-]{36}) failed again$')::uuid), '') as outcome
         from /*warren.*/redrives where id = ?""";
 
-    private final DeadLetters letters;
+    private final DeadLetterStore store;
+    private final DeadLetterActions letters;
     private final DataSource database;
     private final int rate;
     private final Clock clock;
     private final CompletableFuture<String> stopping = new CompletableFuture<>();
+    private volatile @Nullable Thread latest;
 
-    Redrives(DeadLetters letters, DataSource database, int rate, Clock clock) {
+    Redrives(DeadLetterStore store, DeadLetterActions letters, int rate, Clock clock) {
         this.letters = letters;
-        this.database = database;
+        this.store = store;
+        this.database = store.database;
         this.rate = rate;
         this.clock = clock;
     }
@@ -80,7 +87,10 @@ final class Redrives implements AutoCloseable {
                     Reason.REDRIVE_RUNNING,
                     "Another redrive is running. Wait until it ends before you start a new one");
         }
-        Thread.ofVirtual().name("redrive-" + id).start(new Run(id, ids, byWhom, force));
+        // A restart would send the dead letters again that have failed meanwhile.
+        latest = Thread.ofVirtual()
+                .name("redrive-" + id)
+                .start(Supervisor.PROCESS.once("redrive-" + id, new Run(id, ids, byWhom, force)));
         return new Redrive(id, byWhom, ids.size(), 0, 0, Redrive.Status.RUNNING, null, now, now);
     }
 
@@ -230,7 +240,7 @@ final class Redrives implements AutoCloseable {
             Instant until = clock.instant().plus(ANSWER);
             int failures = 0;
             while (true) {
-                Map<UUID, Status> statuses = letters.statuses(open);
+                Map<UUID, Status> statuses = store.statuses(open);
                 var answered = open.stream()
                         .filter(it -> statuses.get(it) != Status.REDRIVEN)
                         .toList();
@@ -287,8 +297,11 @@ final class Redrives implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
+    void close() throws InterruptedException {
         stopping.complete("the service stops");
+        Thread thread = latest;
+        if (thread != null) {
+            thread.join(STOP);
+        }
     }
 }

@@ -4,13 +4,13 @@ import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.consume.Outages;
 import dev.warren.messaging.consume.Outages.AbandonedException;
 import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.inbox.Inbox;
 import dev.warren.messaging.ordering.Predecessors;
 import dev.warren.messaging.ordering.Turns;
-import dev.warren.messaging.retry.FailurePolicy;
-import dev.warren.messaging.retry.FailurePolicy.Action;
-import dev.warren.messaging.retry.FailurePolicy.Verdict;
-import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.time.Instant;
 import java.util.List;
 

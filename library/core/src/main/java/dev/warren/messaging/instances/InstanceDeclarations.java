@@ -2,6 +2,7 @@ package dev.warren.messaging.instances;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.TransactionLease;
@@ -141,7 +142,7 @@ public final class InstanceDeclarations {
             refresh();
             problems.allEnded("The declarations of the instances are exchanged again");
         } catch (SQLException | RuntimeException e) {
-            if (isStopped || Failures.of(e) == Failures.OUTAGE) {
+            if (isStopped || FailurePolicy.kindOf(e).mayBeOutage()) {
                 log.debug("The declarations of this instance were not recorded: {}", Failures.reason(e));
             } else {
                 problems.occurred(

@@ -11,6 +11,7 @@ import dev.warren.messaging.journal.Start.After;
 import dev.warren.messaging.journal.Start.First;
 import dev.warren.messaging.journal.Start.Since;
 import dev.warren.messaging.log.ProblemLog;
+import dev.warren.messaging.supervision.Supervisor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -73,7 +74,7 @@ public final class JournalReader implements AutoCloseable {
         this.start = start;
         this.prefetch = prefetch;
         this.receiver = receiver;
-        this.thread = Thread.ofPlatform().name("journal").daemon().unstarted(this::run);
+        this.thread = Supervisor.PROCESS.thread("journal", stopped::isDone, this::run);
     }
 
     /** Begins to read, as soon as there is a connection, and returns at once. */

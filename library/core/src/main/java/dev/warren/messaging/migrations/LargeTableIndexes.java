@@ -2,6 +2,7 @@ package dev.warren.messaging.migrations;
 
 import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.messaging.broker.Waits;
+import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Schema;
 import dev.warren.messaging.database.Sql;
@@ -73,7 +74,7 @@ public final class LargeTableIndexes {
                 }
                 problems.allEnded("The sizes of the tables can be read again");
             } catch (SQLException | RuntimeException e) {
-                if (!stopping.isDone() && Failures.of(e) != Failures.OUTAGE) {
+                if (!stopping.isDone() && !FailurePolicy.kindOf(e).mayBeOutage()) {
                     problems.occurred(
                             "sizes", "The sizes of the tables cannot be read, which is retried: " + Failures.reason(e));
                 }

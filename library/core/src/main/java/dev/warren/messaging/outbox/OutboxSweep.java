@@ -3,6 +3,10 @@ package dev.warren.messaging.outbox;
 import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
 import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.Availability;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -362,16 +366,15 @@ public final class OutboxSweep {
     }
 
     private void report(Throwable failure) {
-        outage = Availability.outage(transactions, failure)
-                .map(Failures::describeOutage)
-                .orElse(null);
+        Verdict verdict = FailurePolicy.of(Work.OUTBOX_SWEEP, transactions).classify(failure);
+        outage = verdict.action() == Action.OUTAGE ? Failures.describeOutage(verdict.cause()) : null;
         if (outage != null) {
             problems.occurred(
                     "outage",
                     ("The outbox is not swept until the database recovers: %s. Its messages are kept, and the sweep"
                                     + " resumes automatically")
                             .formatted(outage));
-        } else if (Failures.isLostConnection(failure)) {
+        } else if (verdict.action() == Action.REPEAT) {
             polls.hurry();
         } else {
             // The statement may have exceeded its time limit.

@@ -126,8 +126,7 @@ public final class FailedMessages {
                     || thrown instanceof MessageTooLargeException
                     || thrown instanceof NonRetryableException;
             String reason = hasReason ? thrown.getMessage() : "the decider threw " + thrown;
-            return new Failure(
-                    reason, FailurePolicy.isDeadLetter(thrown, Retries.DEFAULT) ? Retries.NONE : Retries.DEFAULT);
+            return new Failure(reason, isDeadLetter(thrown, Retries.DEFAULT) ? Retries.NONE : Retries.DEFAULT);
         }
     }
 
@@ -297,5 +296,15 @@ public final class FailedMessages {
         var entries = history instanceof List<?> before ? new ArrayList<Object>(before) : new ArrayList<>();
         entries.add(failure);
         return List.copyOf(entries.subList(Math.max(0, entries.size() - LONGEST_HISTORY), entries.size()));
+    }
+
+    /** Returns whether a failed attempt is the last, whatever retries remain, because no later one can succeed. */
+    @ApiStatus.Internal
+    public static boolean isDeadLetter(Throwable failure, Retries retries) {
+        return Failures.isAboutValues(failure)
+                || failure instanceof UnreadableMessageException
+                || failure instanceof MessageTooLargeException
+                || Failures.causes(failure).stream()
+                        .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it));
     }
 }

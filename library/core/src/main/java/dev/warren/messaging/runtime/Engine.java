@@ -1,164 +1,214 @@
 package dev.warren.messaging.runtime;
 
+import static dev.warren.messaging.runtime.StartupRetry.whenConnectionIsFree;
+
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
-import dev.warren.messaging.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.messaging.MessagingConfiguration.OutboxConfiguration;
-import dev.warren.messaging.MessagingConfiguration.RegistryConfiguration;
-import dev.warren.messaging.Participant;
-import dev.warren.messaging.Privacy;
 import dev.warren.messaging.Settings;
-import dev.warren.messaging.batch.ServiceRuntime;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Connections;
+import dev.warren.messaging.broker.Link;
+import dev.warren.messaging.broker.Links;
+import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Schema;
-import dev.warren.messaging.deadletters.DeadLetterSettings;
-import dev.warren.messaging.handlers.HandlerSettings;
-import dev.warren.messaging.handlers.Handlers;
-import dev.warren.messaging.health.HealthSettings;
 import dev.warren.messaging.health.ProgressMonitor;
-import dev.warren.messaging.migrations.LargeTableIndexes;
-import dev.warren.messaging.recovery.RecoverySettings;
-import dev.warren.messaging.recovery.Subscriber;
-import dev.warren.messaging.requests.RequestSettings;
-import dev.warren.messaging.retention.Cleaner;
-import dev.warren.messaging.retention.RetentionSettings;
+import dev.warren.messaging.health.Unfinished;
+import dev.warren.messaging.recurring.Repeats;
+import dev.warren.messaging.replay.CatchUp;
+import dev.warren.messaging.requests.Answer;
+import dev.warren.messaging.requests.Answering;
+import dev.warren.messaging.requests.Formats;
+import dev.warren.messaging.requests.Requests;
 import dev.warren.messaging.supervision.Lifecycle;
-import dev.warren.messaging.topology.TopologySettings;
+import dev.warren.messaging.supervision.Lifecycle.Phase;
+import dev.warren.messaging.time.DatabaseClock;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the settings and dependencies of one service, and starts its {@link RunningService} once. */
+/**
+ * Starts and stops one service. The numbered steps list all its parts in the order of their start. They stop in the
+ * reverse order of their {@link Phase}, and within a phase in the reverse order of their start.
+ */
 @ApiStatus.Internal
 public final class Engine {
+
     private static final Logger log = LoggerFactory.getLogger(Engine.class);
 
-    /** The record classes that define all {@code messaging.*} settings. */
-    public static final List<Class<? extends Record>> SETTINGS = List.of(
-            MessagingConfiguration.class,
-            OutboxConfiguration.class,
-            RegistryConfiguration.class,
-            MigrationsConfiguration.class,
-            HandlerSettings.class,
-            HealthSettings.class,
-            DeadLetterSettings.class,
-            RecoverySettings.class,
-            RequestSettings.class,
-            RetentionSettings.class,
-            TopologySettings.class);
-
-    /**
-     * The defaults of the builder and the starters that replace those of the records. Such an application migrates its
-     * own tables, and no administrator is assumed to create its queues.
-     */
-    public static final Map<String, Object> BUILDER_DEFAULTS =
-            Map.of("messaging.migrations.application-scripts", false, "messaging.topology.declare", true);
-
-    final DeadLetterSettings deadLetterSettings;
-    final HandlerSettings handlerSettings;
-    final RetentionSettings retention;
-    final RecoverySettings recoverySettings;
-    final RequestSettings requestSettings;
-    final TopologySettings topology;
-    final Cleaner cleaner;
-    private final LargeTableIndexes indexes;
-    private final MessagingConfiguration configuration;
+    private final EngineSettings settings;
     private final Dependencies dependencies;
     private final ProgressMonitor progress;
     private final Lifecycle lifecycle = new Lifecycle();
     private volatile @Nullable RunningService service;
-    private @Nullable Set<String> unjournalled;
-    Function<Subscriber, List<String>> recoveryWarnings = it -> List.of();
 
     /**
      * Reads the settings. Does not connect to the broker or the database.
      *
      * @throws IllegalArgumentException if a setting is out of range
      */
-    public Engine(Settings.Source settings, Dependencies given) {
+    public Engine(Settings.Source source, Dependencies given) {
         Connections.requireClient();
-        configuration = Settings.read(MessagingConfiguration.class, settings);
-        dependencies = given.in(new Schema(configuration.schema()));
-        deadLetterSettings = Settings.read(DeadLetterSettings.class, settings);
-        handlerSettings = Settings.read(HandlerSettings.class, settings);
-        retention = Settings.read(RetentionSettings.class, settings);
-        recoverySettings = Settings.read(RecoverySettings.class, settings);
-        requestSettings = Settings.read(RequestSettings.class, settings);
-        topology = Settings.read(TopologySettings.class, settings);
-        progress = new ProgressMonitor(
-                Settings.read(HealthSettings.class, settings).stallThreshold());
-        indexes = new LargeTableIndexes(dependencies.database(), configuration.migrations());
-        cleaner = new Cleaner(
-                dependencies.database(),
-                Stream.concat(retention.tables().stream(), given.aged().stream())
-                        .toList(),
-                retention,
-                given.clock(),
-                given.meters());
+        settings = EngineSettings.read(source);
+        dependencies = given.in(new Schema(settings.messaging().schema()));
+        progress = new ProgressMonitor(settings.health().stallThreshold());
         given.broker().setAutomaticRecoveryEnabled(false);
         given.broker().setTopologyRecoveryEnabled(false);
     }
 
-    /** Names the consumed types that the journal does not keep. By default, they are those with personal data. */
-    public void setUnjournalled(Set<String> types) {
-        unjournalled = Set.copyOf(types);
-    }
-
-    /** Sets the function that describes what a subscriber would repeat if a recovery gave it an event again. */
-    public void setRecoveryWarnings(Function<Subscriber, List<String>> warnings) {
-        recoveryWarnings = warnings;
-    }
-
-    boolean isJournalled(String type, Privacy privacy) {
-        return unjournalled == null ? privacy.isImpersonal(type) : !unjournalled.contains(type);
-    }
-
-    /** Starts a service in the background. With an application, events go to its handlers first. */
-    @SuppressWarnings("unchecked") // the runtime was created for this service
-    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(
-            Service<E, K, S, I, F> decider, Handlers.@Nullable Application application) {
-        start(decider.participant(), decider.contract(), Optional.of(decider), application);
-        return (Commands<I, S>) service().runtime().commands();
-    }
-
-    /** Starts a service that has handlers and no decider in the background. */
-    public <E> void start(Participant participant, Contract<E> contract, Handlers.Application application) {
-        start(participant, contract, Optional.<Service<E, String, Object, Object, Object>>empty(), application);
-    }
-
-    private <E, K extends Comparable<K>, S, I, F> void start(
-            Participant participant,
-            Contract<E> contract,
-            Optional<Service<E, K, S, I, F>> decider,
-            Handlers.@Nullable Application application) {
+    /**
+     * Step 1, on the caller's thread: creates the parts, and starts those that need no tables. Returns at once, because
+     * each of them connects in the background.
+     */
+    @SuppressWarnings("unchecked") // the path is created for this decider
+    public <E, K extends Comparable<K>, S, I, F> Commands<I, S> start(ServiceDefinition<E, K, S, I, F> definition) {
         if (service != null) {
             throw new IllegalStateException("This Messaging instance already runs a service. Call serve only once");
         }
-        var assembled = new RunningService(this, participant, contract, decider, application);
-        if (configuration.migrations().only()) {
-            migrateAndExit(assembled.runtime());
+        var parts = new RunningService(definition, settings, dependencies, progress);
+        if (settings.messaging().migrations().only()) {
+            migrateAndExit(parts.path);
         }
-        service = assembled;
-        assembled.start();
+        service = parts;
+        Links links = parts.path.links();
+        parts.handlers.ifPresent(it -> lifecycle.add(Phase.HANDLERS, it::close));
+        lifecycle.add(Phase.CONNECTIONS, parts.path.owner()::close);
+        lifecycle.start(Phase.CONNECTIONS, links.consuming()::start, links.consuming()::close);
+        lifecycle.start(Phase.CONNECTIONS, links.publishing()::start, links.publishing()::close);
+        lifecycle.start(Phase.MAINTENANCE, () -> parts.cleaner.start(parts::mayClean), parts.cleaner::close);
+        lifecycle.start(Phase.MONITORING, parts.registry::start, parts.registry::close);
+        parts.journalAge.ifPresent(it -> lifecycle.start(Phase.MONITORING, it::start, it::close));
+        startMessagePath(lifecycle, parts.consumers, () -> startMaintenance(parts));
+        return (Commands<I, S>) parts.path.commands();
+    }
+
+    /**
+     * Step 2: starts the relay, and the thread that migrates and checks the tables and then runs steps 3 and 4. It is
+     * static because the released {@code ServiceRuntime} runs a message path without the other parts.
+     */
+    public static void startMessagePath(Lifecycle lifecycle, Consumers consumers, Waits.Task maintenance) {
+        MessagePath path = consumers.path;
+        lifecycle.start(Phase.RUNTIME, path.relay::start, path.relay::close);
+        lifecycle.start(Phase.RUNTIME, consumers.depths::start, consumers.depths::close);
+        Thread startup = Waits.thread(
+                "startup",
+                () -> path.startAfterMigrations(consumers::checkTables, () -> {
+                    maintenance.run();
+                    startProcessing(lifecycle, path, consumers);
+                }));
+        lifecycle.start(Phase.STARTUP, startup::start, path::cancelStart);
+    }
+
+    /** Step 3. The clock comes first, because nothing may be given up, claimed or cleaned before the time is known. */
+    private void startMaintenance(RunningService parts) throws InterruptedException {
+        DatabaseClock clock = dependencies.clock();
+        BooleanSupplier isIdle = parts.path::isAtRest;
+        Link link = parts.path.links().consuming();
+        lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), isIdle), clock::close);
+        lifecycle.start(Phase.MAINTENANCE, parts.instances::start, parts.instances::close);
+        lifecycle.start(Phase.MAINTENANCE, parts.gaps::start, parts.gaps::close);
+        lifecycle.start(Phase.MAINTENANCE, parts.indexes::start, parts.indexes::close);
+        lifecycle.start(Phase.MAINTENANCE, parts.retryQueues::start, parts.retryQueues::close);
+        lifecycle.start(Phase.MAINTENANCE, () -> parts.deadLetters.start(link, isIdle), parts.deadLetters::close);
+        lifecycle.start(Phase.MONITORING, progress::start, progress::close);
+        lifecycle.start(Phase.MONITORING, parts.unconsumedQueues::start, parts.unconsumedQueues::close);
+        parts.announceTables();
+    }
+
+    /** Step 4: commands, the outbox sweep, the decider, the catch-up from the journal, and then the consumers. */
+    private static void startProcessing(Lifecycle lifecycle, MessagePath path, Consumers consumers)
+            throws InterruptedException {
+        path.open();
+        lifecycle.start(Phase.RUNTIME, path.sweeping::start, path::stopSweep);
+        lifecycle.add(Phase.RUNTIME, path.deliveries::close);
+        path.deciding.ifPresent(it -> lifecycle.start(Phase.RUNTIME, it::start, path::stopDecider));
+        Waits.Task consume = () -> lifecycle.start(Phase.RUNTIME, consumers::start, consumers::close);
+        if (consumers.catchUp.isEmpty()) {
+            consume.run();
+            return;
+        }
+        CatchUp catchUp = consumers.catchUp.get();
+        Thread reader = Waits.thread("catch-up", () -> {
+            if (catchUp.run()) {
+                path.startOnce(consume);
+            }
+        });
+        lifecycle.start(Phase.STARTUP, reader::start, catchUp::stop);
+    }
+
+    /**
+     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. It waits for step 3, and then runs beside step 4.
+     * The shop's services do not wait, and call {@link #startRequests} and {@link #startAnswering} as they need them.
+     */
+    public Requests startApplication(ApplicationParts application, Duration timeout)
+            throws SQLException, InterruptedException {
+        RunningService parts = service();
+        Requests requests = startRequests(application.requestFormats());
+        parts.awaitTables(timeout);
+        lifecycle.start(Phase.APPLICATION, application.check()::afterMigrations, application.check()::close);
+        if (!application.answers().isEmpty()) {
+            startAnswering(application.requestFormats(), application.answers());
+        }
+        parts.declareToOtherInstances(application, timeout);
+        Repeats recurring = application.recurringEvents();
+        whenConnectionIsFree(
+                timeout,
+                () -> lifecycle.start(Phase.APPLICATION, () -> recurring.start(parts.instances), recurring::close));
+        progress.add(Unfinished.Kind.DUE, recurring::overdue);
+        return requests;
+    }
+
+    /** Starts and returns the client that sends requests. Call it once. */
+    public Requests startRequests(Formats formats) {
+        MessagePath path = service().path;
+        var client = new Requests(
+                path.participant.name(),
+                path.links().publishing(),
+                formats,
+                settings.requests(),
+                dependencies.tracing());
+        client.measure(dependencies.meters());
+        lifecycle.start(Phase.REQUESTS, client::start, client::close);
+        service().requests = Optional.of(client);
+        return client;
+    }
+
+    /** Starts to handle requests. Call it once. */
+    public void startAnswering(Formats formats, List<Answer<?, ?>> answers) {
+        MessagePath path = service().path;
+        var answering = new Answering(
+                path.participant, path.links(), formats, answers, settings.requests(), dependencies.tracing());
+        answering.measure(dependencies.meters());
+        lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+    }
+
+    /** Adds the parts that start on first use: the commit watcher, the check of stored sagas and the console's indexes. */
+    public void addOnDemandParts(Lifecycle.Stop stop) {
+        lifecycle.add(Phase.APPLICATION, stop);
+    }
+
+    /** Makes the stop remove these meters, after all parts have stopped. */
+    public void addMeters(InstanceMeters meters) {
+        lifecycle.add(Phase.METERS, meters::close);
+    }
+
+    public boolean isReady() {
+        return !lifecycle.isStopping()
+                && started().filter(RunningService::isReady).isPresent();
     }
 
     /**
      * Ends the process, as {@code messaging.migrations.only} promises. An exception could not report success to an init
      * container, and after a failure the application's threads could keep the process alive.
      */
-    private static void migrateAndExit(ServiceRuntime<?, ?, ?, ?, ?> runtime) {
+    private static void migrateAndExit(MessagePath path) {
         try {
-            runtime.migrate();
+            path.migrate();
             System.exit(0);
         } catch (IllegalStateException e) {
             log.error("The process ends because {}", e.getMessage(), e.getCause());
@@ -178,10 +228,6 @@ public final class Engine {
         return Objects.requireNonNull(service, "The service has not been started. Call serve first");
     }
 
-    public MessagingConfiguration configuration() {
-        return configuration;
-    }
-
     /** Returns the dependencies, with the database set to the service's schema. */
     public Dependencies dependencies() {
         return dependencies;
@@ -195,7 +241,7 @@ public final class Engine {
         return lifecycle;
     }
 
-    public LargeTableIndexes indexes() {
-        return indexes;
+    public MessagingConfiguration configuration() {
+        return settings.messaging();
     }
 }

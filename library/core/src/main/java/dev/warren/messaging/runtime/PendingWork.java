@@ -9,6 +9,7 @@ import dev.warren.messaging.broker.Connections;
 import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.consume.OpenDeliveries;
 import dev.warren.messaging.consume.Outcome;
+import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
@@ -104,7 +105,7 @@ public record PendingWork(
             add(pending, unsent(), "in the outbox");
         } catch (SQLException e) {
             // A pool may hand out a connection that the server has closed.
-            if (!Failures.isLostConnection(e)) {
+            if (!FailurePolicy.kindOf(e).isConnectionGone()) {
                 throw e;
             }
             pending.add("an unknown number in the outbox (%s)".formatted(Failures.reason(e)));

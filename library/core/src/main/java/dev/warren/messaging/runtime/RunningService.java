@@ -1,19 +1,16 @@
 package dev.warren.messaging.runtime;
 
+import static dev.warren.messaging.runtime.StartupRetry.whenConnectionIsFree;
+
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
-import dev.warren.messaging.batch.QueueConsumer;
 import dev.warren.messaging.batch.Resources;
-import dev.warren.messaging.batch.ServiceRuntime;
-import dev.warren.messaging.batch.ServiceRuntime.Service;
 import dev.warren.messaging.broker.Bindings;
 import dev.warren.messaging.broker.Links;
-import dev.warren.messaging.consume.Deliveries;
 import dev.warren.messaging.consume.OpenDeliveries;
-import dev.warren.messaging.consume.Outcome;
 import dev.warren.messaging.consume.RetryQueueWatch;
-import dev.warren.messaging.consume.Route;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.handlers.Environment;
@@ -30,25 +27,24 @@ import dev.warren.messaging.journal.JournalAge;
 import dev.warren.messaging.journal.JournalReader;
 import dev.warren.messaging.journal.Receiver;
 import dev.warren.messaging.journal.Start;
+import dev.warren.messaging.migrations.LargeTableIndexes;
 import dev.warren.messaging.recovery.GapWatch;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryContext;
 import dev.warren.messaging.recovery.Subscriber;
+import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.registry.Profile;
 import dev.warren.messaging.registry.Registry;
-import dev.warren.messaging.requests.Answer;
-import dev.warren.messaging.requests.Answering;
-import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Requests;
+import dev.warren.messaging.retention.Cleaner;
 import dev.warren.messaging.retry.UnknownTypes;
-import dev.warren.messaging.supervision.Lifecycle;
-import dev.warren.messaging.supervision.Lifecycle.Phase;
 import dev.warren.messaging.time.DatabaseClock;
 import dev.warren.messaging.time.Machine;
 import dev.warren.messaging.topology.Declaration;
 import dev.warren.messaging.topology.JournalBindings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -57,59 +53,60 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
-/** The parts of one service, which it assembles and passes to the {@link Lifecycle}. */
+/** Creates and holds the parts of one service, and reports their health. The {@link Engine} starts them. */
 @ApiStatus.Internal
 public final class RunningService {
 
-    /** The parts that need the runtime's path of deliveries. */
-    private record Consumers(Deliveries deliveries, RetryQueueWatch retryQueues, Optional<Handlers> handlers) {}
+    public final Participant participant;
+    public final Contract<?> contract;
+    public final MessagePath path;
+    public final Consumers consumers;
 
-    private final Engine engine;
+    /** Empty if the service has only a decider. */
+    public final Optional<Handlers> handlers;
+
+    public final InstanceDeclarations instances;
+    public final DeadLetters deadLetters;
+    public final Registry registry;
+    public final Recovery recovery;
+    public final UnconsumedQueues unconsumedQueues;
+    final RetryQueueWatch retryQueues;
+    final GapWatch gaps;
+    final Cleaner cleaner;
+    final LargeTableIndexes indexes;
+    final Optional<JournalAge> journalAge;
+    volatile Optional<Requests> requests = Optional.empty();
+    private final EngineSettings settings;
     private final Dependencies dependencies;
-    private final Lifecycle lifecycle;
-    private final Participant participant;
-    private final Contract<?> contract;
+    private final ProgressMonitor progress;
     private final Optional<Declaration> declaration;
     private final Bindings bindings;
-    private final InstanceDeclarations instances;
     private final JournalBindings journalBindings;
     private final BrokerConnector connector;
-    private final Deliveries messagePath;
     private final Links links;
-    private final ServiceRuntime<?, ?, ?, ?, ?> runtime;
-    private final RetryQueueWatch retryQueues;
-    private final Optional<Handlers> handlers;
-    private final DeadLetters deadLetters;
-    private final Registry registry;
-    private final GapWatch gaps;
-    private final Recovery recovery;
-    private final UnconsumedQueues unconsumed;
     private final CountDownLatch tables = new CountDownLatch(1);
-    private volatile Optional<Requests> requests = Optional.empty();
 
     <E, K extends Comparable<K>, S, I, F> RunningService(
-            Engine engine,
-            Participant participant,
-            Contract<E> contract,
-            Optional<Service<E, K, S, I, F>> decider,
-            Handlers.@Nullable Application application) {
-        this.engine = engine;
-        this.participant = participant;
-        this.contract = contract;
-        dependencies = engine.dependencies();
-        lifecycle = engine.lifecycle();
-        MessagingConfiguration configuration = engine.configuration();
+            ServiceDefinition<E, K, S, I, F> definition,
+            EngineSettings settings,
+            Dependencies dependencies,
+            ProgressMonitor progress) {
+        this.settings = settings;
+        this.dependencies = dependencies;
+        this.progress = progress;
+        participant = definition.participant();
+        contract = definition.contract();
+        MessagingConfiguration configuration = settings.messaging();
         String name = participant.name();
         DatabaseClock clock = dependencies.clock();
         MeterRegistry meters = dependencies.meters();
         instances = new InstanceDeclarations(participant, dependencies.database());
-        boolean hasJournal = engine.topology.journal();
-        declaration = engine.topology.declare()
+        boolean hasJournal = settings.topology().journal();
+        declaration = settings.topology().declare()
                 ? Optional.of(new Declaration(participant, contract, hasJournal))
                 : Optional.empty();
         Optional<Bindings.Declarer> declarer = declaration.map(it -> it::declareMissing);
@@ -138,142 +135,102 @@ public final class RunningService {
         var machine = new Machine.Real(clock, dependencies.tracing());
         var resources = new Resources(
                 configuration, dependencies.database(), dependencies.transactions(), links, bindings, meters, machine);
-        var consumers = new AtomicReference<Consumers>();
-        runtime = new ServiceRuntime<>(
-                participant, contract, decider, resources, lifecycle, type -> false, (deliveries, sagas) -> {
-                    var made = new Consumers(
-                            deliveries,
-                            deliveries.retryQueueWatch(links.consuming()),
-                            Optional.ofNullable(application).map(it -> newHandlers(it, machine, deliveries, sagas)));
-                    consumers.set(made);
-                    return made.handlers().map(QueueConsumer.class::cast);
-                });
-        Consumers made = Objects.requireNonNull(consumers.get());
-        messagePath = made.deliveries();
-        retryQueues = made.retryQueues();
-        handlers = made.handlers();
+        path = new MessagePath(participant, definition.contract(), definition.decider(), resources, type -> false);
+        retryQueues = path.deliveries.retryQueueWatch(links.consuming());
+        handlers = Optional.ofNullable(definition.handlers()).map(it -> newHandlers(it, machine));
+        consumers = new Consumers(path, handlers);
         deadLetters = new DeadLetters(
                 participant,
                 dependencies.database(),
-                runtime::relay,
-                runtime.dryRun(),
+                path::relay,
+                path.dryRun(),
                 new DeadLetters.Settings(
-                        engine.retention.inbox(), engine.deadLetterSettings.redriveRate(), contract.privacy()),
+                        settings.retention().inbox(), settings.deadLetters().redriveRate(), contract.privacy()),
                 clock);
         registry = new Registry(name, links, configuration.registry(), meters, clock);
-        var recoverable = recoveryContext(made.deliveries());
+        var recoverable = recoveryContext(definition);
         var own = new OwnDeclarations(participant);
-        instances.declare(own.list(messagePath, recoverable));
+        instances.declare(own.list(path.deliveries, recoverable));
         instances.observe(own);
-        messagePath.shareWith(instances);
+        path.deliveries.shareWith(instances);
         handlers.ifPresent(it -> it.shareWith(instances));
         gaps = new GapWatch(
                 recoverable,
-                timeout -> runtime.awaitConsuming(timeout) == null && runtime.databaseTrouble() == null,
+                timeout -> consumers.awaitConsuming(timeout) == null && path.databaseTrouble() == null,
                 meters);
-        recovery = new Recovery(recoverable, gaps, runtime.dryRun());
-        unconsumed = new UnconsumedQueues(
+        recovery = new Recovery(recoverable, gaps, path.dryRun());
+        unconsumedQueues = new UnconsumedQueues(
                 new KnownQueues(participant, dependencies.database(), bindings.management()),
                 links.consuming(),
-                engine.progress().threshold());
+                progress.threshold());
+        indexes = new LargeTableIndexes(dependencies.database(), configuration.migrations());
+        if (definition.hasRecurringEvents()) {
+            indexes.add("outbox", "recurring", Repeats.INDEX);
+        }
+        var expiring = Stream.concat(settings.retention().tables().stream(), dependencies.aged().stream());
+        cleaner = new Cleaner(dependencies.database(), expiring.toList(), settings.retention(), clock, meters);
+        journalAge = participant.readsJournal() || (declaration.isPresent() && hasJournal)
+                ? Optional.of(new JournalAge(links.consuming(), clock, meters))
+                : Optional.empty();
+        measure();
+        registry.describe(this::profile);
     }
 
-    private RecoveryContext recoveryContext(Deliveries deliveries) {
+    private RecoveryContext recoveryContext(ServiceDefinition<?, ?, ?, ?, ?> definition) {
         var types = participant.consumes().stream().sorted().toList();
-        var kept = engine.retention;
+        var kept = settings.retention();
         return new RecoveryContext(
                 participant,
                 contract,
                 types.stream()
                         .filter(type -> !participant.routes().replacesExchange(type))
-                        .flatMap(type -> deliveries.routes(type).stream()
+                        .flatMap(type -> path.deliveries.routes(type).stream()
                                 .filter(it -> !participant.routes().isReturnQueue(it.queue()))
                                 .map(it -> new Subscriber(it.recipient(), type, it.queue())))
                         .toList(),
-                types.stream()
-                        .filter(type -> !engine.isJournalled(type, contract.privacy()))
-                        .collect(Collectors.toSet()),
-                engine.recoveryWarnings,
-                engine.topology,
+                types.stream().filter(type -> !definition.isJournalled(type)).collect(Collectors.toSet()),
+                definition.recoveryWarnings(),
+                settings.topology(),
                 Collections.min(List.of(kept.inbox(), kept.deadLetters(), kept.audit())),
-                engine.recoverySettings,
+                settings.recovery(),
                 dependencies.database(),
                 dependencies.clock(),
                 links,
                 instances,
                 connector.deliveries(),
-                runtime::relay);
+                path::relay);
     }
 
     @SuppressWarnings("deprecation") // the released record has a component for it
-    private Handlers newHandlers(
-            Handlers.Application application, Machine machine, Deliveries deliveries, Route.Sagas sagas) {
+    private Handlers newHandlers(Handlers.Application application, Machine machine) {
         var environment = new Environment(
                 participant,
                 dependencies.database(),
                 dependencies.transactions(),
                 machine,
-                messages -> runtime.relay(messages),
+                path::relay,
                 application.relayIfCommitted(),
-                (delivery, event, span, routed) -> runtime.decide(delivery, event, span, routed));
+                (delivery, event, span, routed) -> {
+                    throw new IllegalStateException("Internal error: the event of a saga bypassed its route");
+                });
         var source = new Handlers.Source(
                 links.consuming(),
                 bindings,
                 new EventMessages<>(participant, contract),
                 new UnknownTypes(participant, type -> false));
-        var created = new Handlers(
+        return new Handlers(
                 application,
                 environment,
                 source,
-                engine.configuration(),
-                engine.handlerSettings,
+                settings.messaging(),
+                settings.handlers(),
                 dependencies.meters(),
-                deliveries,
-                (saga, queue) -> sagas.of(saga, queue)
+                path.deliveries,
+                (saga, queue) -> path.deciderRoute(saga, queue)
                         .inOrder(application.handlers().stream()
                                 .filter(it -> it.ordered() && it.name().equals(saga.name()))
                                 .map(HandlerDefinition::type)
                                 .collect(Collectors.toSet())));
-        lifecycle.add(Phase.HANDLERS, created::close);
-        return created;
-    }
-
-    /** Returns at once; the parts that need the tables start in the background. */
-    void start() {
-        measure();
-        registry.describe(this::profile);
-        lifecycle.add(Phase.CONNECTIONS, runtime.owner()::close);
-        lifecycle.start(Phase.CONNECTIONS, links.consuming()::start, links.consuming()::close);
-        lifecycle.start(Phase.CONNECTIONS, links.publishing()::start, links.publishing()::close);
-        runtime.start(this::startOnTables);
-        DatabaseClock clock = dependencies.clock();
-        lifecycle.start(
-                Phase.MAINTENANCE,
-                () -> engine.cleaner.start(() -> runtime.databaseTrouble() == null && clock.isShared()),
-                engine.cleaner::close);
-        lifecycle.start(Phase.MONITORING, registry::start, registry::close);
-        if (participant.readsJournal() || (engine.topology.declare() && engine.topology.journal())) {
-            var journalAge = new JournalAge(links.consuming(), clock, dependencies.meters());
-            lifecycle.start(Phase.MONITORING, journalAge::start, journalAge::close);
-        }
-    }
-
-    /** The clock comes first, because nothing may be given up, claimed or cleaned before the time is known. */
-    private void startOnTables() throws InterruptedException {
-        DatabaseClock clock = dependencies.clock();
-        lifecycle.start(Phase.MONITORING, () -> clock.follow(dependencies.database(), runtime::isAtRest), clock::close);
-        lifecycle.start(Phase.MAINTENANCE, instances::start, instances::close);
-        lifecycle.start(Phase.MAINTENANCE, gaps::start, gaps::close);
-        lifecycle.start(Phase.MAINTENANCE, engine.indexes()::start, engine.indexes()::close);
-        lifecycle.start(Phase.MAINTENANCE, retryQueues::start, retryQueues::close);
-        lifecycle.start(
-                Phase.MAINTENANCE, () -> deadLetters.start(links.consuming(), runtime::isAtRest), deadLetters::close);
-        lifecycle.start(Phase.MONITORING, engine.progress()::start, engine.progress()::close);
-        lifecycle.start(Phase.MONITORING, unconsumed::start, unconsumed::close);
-        // A caller that has waited for the tables may submit a command at once.
-        runtime.open();
-        tables.countDown();
-        registry.describe(this::profile);
     }
 
     private Profile profile() {
@@ -281,7 +238,7 @@ public final class RunningService {
                         participant,
                         contract.types().stream().filter(participant::publishes).toList(),
                         isReady())
-                .withPaused(runtime.isPaused());
+                .withPaused(consumers.isPaused());
     }
 
     private void measure() {
@@ -289,9 +246,8 @@ public final class RunningService {
                 .description(
                         "Parked dead letters: messages that could not be handled and wait to be redriven or discarded")
                 .register(dependencies.meters());
-        ProgressMonitor progress = engine.progress();
         progress.measure(dependencies.meters());
-        runtime.reportTo(progress, connector.deliveries(), gaps);
+        consumers.reportTo(progress, connector.deliveries(), gaps);
         handlers.ifPresent(it -> progress.add(Kind.DUE, it::unfinished));
         progress.add(Kind.DUE, instances::unfinished);
         progress.add(Kind.RETRIES, retryQueues::overdue);
@@ -300,34 +256,51 @@ public final class RunningService {
                 new StoredWork(participant, dependencies.database(), dependencies.clock(), progress.threshold()));
     }
 
-    /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */
-    public void awaitTables(Duration timeout) throws InterruptedException {
-        runtime.databaseRefused().thenRun(tables::countDown);
-        while (!tables.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                || runtime.databaseRefused().isDone()) {
-            if (!runtime.isMigrating()) {
-                throw new IllegalStateException(
-                        "%s cannot start: %s".formatted(participant.name(), runtime.databaseTrouble()));
+    boolean mayClean() {
+        return path.databaseTrouble() == null && dependencies.clock().isShared();
+    }
+
+    void announceTables() {
+        // A caller that has waited for the tables may submit a command at once.
+        path.open();
+        tables.countDown();
+        registry.describe(this::profile);
+    }
+
+    /** Records the ordered types and the sagas of this instance. A new ordered type must be bound first. */
+    void declareToOtherInstances(ApplicationParts application, Duration timeout)
+            throws SQLException, InterruptedException {
+        var order = new OrderedTypes(participant, application.handlers(), dependencies.clock());
+        instances.declare(order.declarations());
+        instances.declare(application.sagaReleases().declarations());
+        instances.observe(application.sagaReleases());
+        whenConnectionIsFree(timeout, () -> {
+            if (Sql.transact(dependencies.database(), order::hasNewType)) {
+                awaitBroker(timeout);
             }
+        });
+        instances.observe(order);
+        whenConnectionIsFree(timeout, instances::refresh);
+    }
+
+    public void awaitBroker(Duration timeout) throws InterruptedException {
+        String problem = consumers.awaitConsuming(timeout);
+        if (problem != null) {
+            throw new IllegalStateException(
+                    "%s did not start consuming within %s: %s".formatted(participant.name(), timeout, problem));
         }
     }
 
-    /** Starts and returns the client that sends requests. Call it once. */
-    public Requests startRequests(Formats formats) {
-        var client = new Requests(
-                participant.name(), links.publishing(), formats, engine.requestSettings, dependencies.tracing());
-        client.measure(dependencies.meters());
-        lifecycle.start(Phase.REQUESTS, client::start, client::close);
-        requests = Optional.of(client);
-        return client;
-    }
-
-    /** Starts to handle requests. Call it once. */
-    public void startAnswering(Formats formats, List<Answer<?, ?>> answers) {
-        var answering =
-                new Answering(participant, links, formats, answers, engine.requestSettings, dependencies.tracing());
-        answering.measure(dependencies.meters());
-        lifecycle.start(Phase.ANSWERS, answering::start, answering::close);
+    /** Blocks until the tables are up to date. The timeout does not end the wait while a migration is running. */
+    public void awaitTables(Duration timeout) throws InterruptedException {
+        path.databaseRefused().thenRun(tables::countDown);
+        while (!tables.await(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                || path.databaseRefused().isDone()) {
+            if (!path.isMigrating()) {
+                throw new IllegalStateException(
+                        "%s cannot start: %s".formatted(participant.name(), path.databaseTrouble()));
+            }
+        }
     }
 
     /** Returns a reader with its own connection, which the caller starts and closes. */
@@ -335,22 +308,22 @@ public final class RunningService {
         return new JournalReader(connector.link(participant.name() + " reads the journal"), start, prefetch, receiver);
     }
 
-    public boolean isReady() {
-        return runtime.databaseTrouble() == null && !runtime.lacksTopology();
+    boolean isReady() {
+        return path.databaseTrouble() == null && !consumers.lacksTopology();
     }
 
     public Map<String, Object> health() {
-        var details = runtime.condition().inWords();
-        runtime.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
-        engine.progress().describe(details);
+        var details = consumers.condition().inWords();
+        path.dependency().ifPresent(it -> details.put(it.name(), it.inWords()));
+        progress.describe(details);
         details.put("clock", Objects.requireNonNullElse(dependencies.clock().trouble(), "up"));
         details.put("deadLetters", deadLetters.parked());
         deadLetters.unfinishedErasures().ifPresent(it -> details.put("erasures", it));
         bindings.lastGap().ifPresent(gap -> details.put("queueGap", gap));
         gaps.describe(details);
-        unconsumed.describe(details);
-        messagePath.waitingForInstance().ifPresent(it -> details.put("instances", it));
-        Optional.of(runtime.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
+        unconsumedQueues.describe(details);
+        path.deliveries.waitingForInstance().ifPresent(it -> details.put("instances", it));
+        Optional.of(path.refusals()).filter(it -> !it.isEmpty()).ifPresent(it -> details.put("refused", it));
         retryQueues.problem().ifPresent(it -> details.put("retryQueues", it));
         registry.problem().ifPresent(it -> details.put("registry", it));
         declaration
@@ -362,59 +335,14 @@ public final class RunningService {
                 .or(journalBindings::problem)
                 .ifPresent(it -> details.put("journal", it));
         handlers.ifPresent(it -> it.describe(details));
-        if (runtime.isPaused()) {
+        if (consumers.isPaused()) {
             details.put("handlers", Map.of(participant.name(), "paused"));
             details.replace("consuming", "yes", "paused: by an operator");
         }
         return details;
     }
 
-    public Participant participant() {
-        return participant;
-    }
-
-    public Contract<?> contract() {
-        return contract;
-    }
-
-    public ServiceRuntime<?, ?, ?, ?, ?> runtime() {
-        return runtime;
-    }
-
-    /** Returns empty if the service has only a decider. */
-    public Optional<Handlers> handlers() {
-        return handlers;
-    }
-
     public OpenDeliveries openDeliveries() {
         return connector.deliveries();
-    }
-
-    public Optional<Outcome.Failed> lastFailure() {
-        return messagePath.lastFailure();
-    }
-
-    public UnconsumedQueues unconsumedQueues() {
-        return unconsumed;
-    }
-
-    public InstanceDeclarations instances() {
-        return instances;
-    }
-
-    public Links links() {
-        return links;
-    }
-
-    public Registry registry() {
-        return registry;
-    }
-
-    public Recovery recovery() {
-        return recovery;
-    }
-
-    public DeadLetters deadLetters() {
-        return deadLetters;
     }
 }

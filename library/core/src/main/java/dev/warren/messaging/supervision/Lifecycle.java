@@ -77,6 +77,10 @@ public final class Lifecycle {
         }
     }
 
+    public boolean isStopping() {
+        return isStopping;
+    }
+
     private synchronized boolean add(Part part) {
         if (isStopping) {
             return false;

@@ -8,14 +8,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The places for the calls of one effect in this process. The backlog is in the database. A call waits here only briefly,
  * because its attempt is already counted, and is otherwise given back. Thread-safe.
  */
-@ApiStatus.Internal
-public final class CallQueue {
+final class CallQueue {
 
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 

@@ -2,7 +2,6 @@ package dev.warren.saga.store;
 
 import java.util.Map;
 import java.util.UUID;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param definition the fingerprint of the definition that last wrote it, or null for such a release
  * @param headers those that the publish interceptors gave at its start
  */
-@ApiStatus.Internal
-public record InstanceStamp(
+record InstanceStamp(
         @Nullable UUID id,
         @Nullable UUID callId,
         @Nullable UUID startedBy,

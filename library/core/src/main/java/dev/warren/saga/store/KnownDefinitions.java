@@ -13,15 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The definitions of this process's sagas, and those of other releases in the same database. Of two definitions, the one
  * that first ran later is newer. Thread-safe.
  */
-@ApiStatus.Internal
-public final class KnownDefinitions {
+final class KnownDefinitions {
 
     /**
      * A definition is registered a second time with this suffix, which marks the instances that earlier versions of

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param commandIds the ids of the commands of the last decision, by the sequence of their events
  * @param failed the events that are not stored as dead letters yet
  */
-@ApiStatus.Internal
-public record RowDetails(
+record RowDetails(
         InstanceStamp stamp,
         @Nullable String data,
         String progress,

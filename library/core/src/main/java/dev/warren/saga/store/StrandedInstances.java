@@ -7,13 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports the instances that this process leaves to a newer release while no such release is running. Thread-safe. */
-@ApiStatus.Internal
-public final class StrandedInstances {
+final class StrandedInstances {
 
     private static final Logger log = LoggerFactory.getLogger(StrandedInstances.class);
 

@@ -7,7 +7,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.warren.local.TestDatabase;
-import dev.warren.messaging.database.Driver.Internals;
 import dev.warren.messaging.database.SessionProbe.Verdict;
 import java.net.URI;
 import java.sql.Connection;
@@ -62,7 +61,7 @@ class DriverIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "preferQueryMode=simple", "autosave=always", "readOnly=true", "prepareThreshold=-1"})
     void the_assumptions_hold_and_their_check_leaves_no_transaction(String option) throws SQLException {
-        var internals = new Internals(LOCK, SENDER);
+        var internals = new DriverInternals(LOCK, SENDER);
         assertThat(internals.allowsOwnBegin()).isFalse();
         try (var connection = connect(option)) {
             check(internals, connection);
@@ -75,7 +74,7 @@ class DriverIT {
 
     @Test
     void without_the_lock_no_statement_is_ended() throws Exception {
-        var internals = new Internals("renamed", SENDER);
+        var internals = new DriverInternals("renamed", SENDER);
         try (var blocker = connect("");
                 var connection = connect("")) {
             check(internals, connection);
@@ -94,7 +93,7 @@ class DriverIT {
 
     @Test
     void if_sending_cannot_be_seen_a_statement_of_the_application_may_be_a_slow_upload() throws SQLException {
-        var internals = new Internals(LOCK, "org.postgresql.core.Renamed");
+        var internals = new DriverInternals(LOCK, "org.postgresql.core.Renamed");
         try (var connection = connect("")) {
             check(internals, connection);
 
@@ -106,7 +105,7 @@ class DriverIT {
 
     @Test
     void a_driver_that_commits_when_the_mode_changes_begins_its_own_transactions() throws SQLException {
-        var internals = new Internals(LOCK, SENDER);
+        var internals = new DriverInternals(LOCK, SENDER);
         var address = URI.create(DATABASE.jdbcUrl().substring("jdbc:".length()));
         var login = new Properties();
         login.setProperty("user", DATABASE.user());
@@ -160,7 +159,7 @@ class DriverIT {
         }
     }
 
-    private static void check(Internals internals, PgConnection connection) throws SQLException {
+    private static void check(DriverInternals internals, PgConnection connection) throws SQLException {
         connection.setAutoCommit(false);
         internals.check(connection);
         assertThat(connection.getAutoCommit()).isFalse();

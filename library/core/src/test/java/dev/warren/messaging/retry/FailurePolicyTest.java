@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
+import dev.warren.messaging.database.FailurePolicy;
+import dev.warren.messaging.database.FailurePolicy.Action;
+import dev.warren.messaging.database.FailurePolicy.Stage;
+import dev.warren.messaging.database.FailurePolicy.Verdict;
+import dev.warren.messaging.database.FailurePolicy.Work;
 import dev.warren.messaging.events.UnreadableMessageException;
-import dev.warren.messaging.retry.FailurePolicy.Action;
-import dev.warren.messaging.retry.FailurePolicy.Stage;
-import dev.warren.messaging.retry.FailurePolicy.Verdict;
-import dev.warren.messaging.retry.FailurePolicy.Work;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.text.ParseException;
+import java.util.EnumSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,8 +65,26 @@ class FailurePolicyTest {
             String decider,
             String effectResult,
             String deadLetters) {
-        assertThat(Stream.of(Work.values()).map(work -> result(work, failure(failure))))
+        assertThat(EnumSet.range(Work.HANDLER, Work.DEAD_LETTERS).stream().map(work -> result(work, failure(failure))))
                 .containsExactly(handler, nonTransactional, batch, decider, effectResult, deadLetters);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # failure    | sweep     | deadlines | forecast
+            exception    | attempt 1 | attempt 1 | attempt 1
+            40001        | attempt 1 | attempt 1 | attempt 1
+            57014        | attempt 1 | attempt 1 | attempt 1
+            08006        | endless   | outage 1  | attempt 2
+            25006        | endless   | outage 1  | attempt 2
+            42P01        | outage 1  | outage 1  | attempt 1
+            pool timeout | outage 1  | outage 1  | attempt 1
+            """)
+    void other_work_while_the_database_accepts_the_test_write(
+            String failure, String sweep, String deadlines, String forecast) {
+        assertThat(EnumSet.complementOf(EnumSet.range(Work.HANDLER, Work.DEAD_LETTERS)))
+                .map(work -> result(work, failure(failure)))
+                .containsExactly(sweep, deadlines, forecast);
     }
 
     @ParameterizedTest
@@ -164,7 +183,7 @@ class FailurePolicyTest {
                 return "outage " + call;
             }
             if (verdict.action() == Action.FAIL) {
-                String alone = FailurePolicy.isDeadLetter(verdict.cause(), RETRIES) ? "dead " : "attempt ";
+                String alone = FailedMessages.isDeadLetter(verdict.cause(), RETRIES) ? "dead " : "attempt ";
                 return (isBatch ? "split " : alone) + call;
             }
         }

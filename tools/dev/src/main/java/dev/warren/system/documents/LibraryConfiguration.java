@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.messaging.Messaging;
 import dev.warren.messaging.Setting;
 import dev.warren.messaging.Settings;
-import dev.warren.messaging.runtime.Engine;
+import dev.warren.messaging.runtime.EngineSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -65,7 +65,7 @@ final class LibraryConfiguration {
 
     /** Returns the default as it is written in a configuration, or an empty string if there is none. */
     static String defaultOf(Settings.Known setting) {
-        return Settings.written(Engine.BUILDER_DEFAULTS.getOrDefault(setting.name(), setting.usual()));
+        return Settings.written(EngineSettings.BUILDER_DEFAULTS.getOrDefault(setting.name(), setting.usual()));
     }
 
     private static String starterProperties(Path project) throws IOException {

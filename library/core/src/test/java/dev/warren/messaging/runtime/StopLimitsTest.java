@@ -1,4 +1,4 @@
-package dev.warren.messaging.batch;
+package dev.warren.messaging.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ class StopLimitsTest {
 
     @Test
     void the_waits_of_a_stop_add_up_to_less_than_the_promised_twenty_seconds() {
-        assertThat(ServiceRuntime.EFFECTS_AT_STOP.plus(ServiceRuntime.BATCHES_AT_STOP))
+        assertThat(MessagePath.EFFECTS_AT_STOP.plus(MessagePath.BATCHES_AT_STOP))
                 .isLessThan(Duration.ofSeconds(20));
     }
 }

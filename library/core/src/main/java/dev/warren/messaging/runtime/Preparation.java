@@ -1,7 +1,8 @@
-package dev.warren.messaging.batch;
+package dev.warren.messaging.runtime;
 
 import dev.warren.messaging.UntrustedPeerException;
 import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.Failures;
 import dev.warren.messaging.database.NameClashException;
 import dev.warren.messaging.log.ProblemLog;
@@ -23,9 +24,6 @@ import org.slf4j.LoggerFactory;
 final class Preparation {
 
     private static final Logger log = LoggerFactory.getLogger(Preparation.class);
-
-    /** Connection, login, no database yet, deadlock, resources, shutdown, read-only after a failover, lock timeout. */
-    private static final String TRANSIENT_STATES = "(08|28|3D|40|53)...|57P..|25006|55P03";
 
     private final ProblemLog failures = new ProblemLog(log);
     private final Migrations migrations;
@@ -68,16 +66,7 @@ final class Preparation {
 
     /** @throws IllegalStateException after a failure that waiting does not fix */
     void migrate(CountDownLatch stopping) throws InterruptedException {
-        run(stopping, List::of, Preparation::isTransient);
-    }
-
-    /** Stricter than for a message: a table that a script cannot find is the script's fault. */
-    private static boolean isTransient(Throwable failure) {
-        return failure instanceof MigrationsDelayed
-                || Failures.causes(failure).stream()
-                        .anyMatch(it -> it instanceof SQLException sql
-                                && (sql.getSQLState() == null
-                                        || sql.getSQLState().matches(TRANSIENT_STATES)));
+        run(stopping, List::of, it -> it instanceof MigrationsDelayed || FailurePolicy.isTransientInMigration(it));
     }
 
     private void run(CountDownLatch stopping, Check check, Predicate<Throwable> isRetried) throws InterruptedException {

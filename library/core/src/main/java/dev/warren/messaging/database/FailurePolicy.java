@@ -1,10 +1,5 @@
-package dev.warren.messaging.retry;
+package dev.warren.messaging.database;
 
-import dev.warren.messaging.NonRetryableException;
-import dev.warren.messaging.Retries;
-import dev.warren.messaging.broker.MessageTooLargeException;
-import dev.warren.messaging.database.Failures;
-import dev.warren.messaging.events.UnreadableMessageException;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -13,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Decides whether a failure is an outage, a failed attempt or a dead letter. An instance counts the calls within one
+ * Decides whether a failure is an outage, is repeated at once, or ends an attempt. An instance counts the calls within one
  * attempt at one message or batch, and belongs to the thread that makes them.
  */
 @ApiStatus.Internal
@@ -26,6 +21,11 @@ public final class FailurePolicy {
 
     private static final Pattern CONNECTION_LOST = Pattern.compile("08...|57P0[1-3]");
 
+    /** Connection, login, no database yet, deadlock, resources, shutdown, read-only after a failover, lock timeout. */
+    private static final String TRANSIENT_STATES = "(08|28|3D|40|53)...|57P..|25006|55P03";
+
+    private static final String TOO_MANY_CONNECTIONS = "53300";
+
     /** What has failed. */
     public enum Work {
         HANDLER,
@@ -36,7 +36,11 @@ public final class FailurePolicy {
         DECIDER_INPUT,
         EFFECT_RESULT,
         /** Moving dead letters from their queue to their table. */
-        DEAD_LETTERS
+        DEAD_LETTERS,
+        OUTBOX_SWEEP,
+        DEADLINE_POLL,
+        /** One event of a forecast. */
+        DRY_RUN
     }
 
     /** How far a handler's transaction has come. */
@@ -68,6 +72,11 @@ public final class FailurePolicy {
         public boolean mayBeOutage() {
             return this != CONFLICT && this != DUPLICATE_KEY && this != OTHER;
         }
+
+        /** A read-only connection counts, because Warren discards it. */
+        public boolean isConnectionGone() {
+            return this == LOST_CONNECTION || this == READ_ONLY;
+        }
     }
 
     public enum Action {
@@ -75,7 +84,7 @@ public final class FailurePolicy {
         OUTAGE,
         /** Repeat the work within the same attempt. */
         REPEAT,
-        /** The attempt has failed. {@link FailurePolicy#isDeadLetter} decides whether another may follow. */
+        /** The attempt has failed. */
         FAIL
     }
 
@@ -106,13 +115,23 @@ public final class FailurePolicy {
         this.testWrite = testWrite;
     }
 
-    /** Returns whether a failed attempt is the last, whatever retries remain, because no later one can succeed. */
-    public static boolean isDeadLetter(Throwable failure, Retries retries) {
-        return Failures.isAboutValues(failure)
-                || failure instanceof UnreadableMessageException
-                || failure instanceof MessageTooLargeException
-                || Failures.causes(failure).stream()
-                        .anyMatch(it -> it instanceof NonRetryableException || retries.excludes(it));
+    public static FailurePolicy of(Work work, Transactions transactions) {
+        return new FailurePolicy(work, () -> Availability.require(transactions));
+    }
+
+    /** Returns whether a step of the start can succeed on another connection. */
+    public static boolean isTransientAtStartup(Throwable failure) {
+        return Failures.isLostConnection(failure)
+                || Failures.sqlState(failure)
+                        .filter(TOO_MANY_CONNECTIONS::equals)
+                        .isPresent();
+    }
+
+    /** Stricter than for a message: a table that a script cannot find is the script's fault. */
+    public static boolean isTransientInMigration(Throwable failure) {
+        return Failures.causes(failure).stream()
+                .anyMatch(it -> it instanceof SQLException sql
+                        && (sql.getSQLState() == null || sql.getSQLState().matches(TRANSIENT_STATES)));
     }
 
     /** Call it after the failed transaction has ended. Blocks as long as the test write does. */
@@ -158,6 +177,12 @@ public final class FailurePolicy {
             case EFFECT_RESULT -> kind == Kind.TIMEOUT ? Rule.failAfter(3) : deciderRule(kind);
             // A dead letter has nowhere else to go, so it loses nothing by waiting.
             case DEAD_LETTERS -> kind.mayBeOutage() ? Rule.OUTAGE : Rule.failAfter(1);
+            case OUTBOX_SWEEP ->
+                kind == Kind.MISSING_RESOURCE ? Rule.OUTAGE : Rule.failAfter(kind.isConnectionGone() ? UNLIMITED : 1);
+            // The decider classifies the failure again, and makes the test write.
+            case DEADLINE_POLL -> kind.mayBeOutage() && kind != Kind.TIMEOUT ? Rule.OUTAGE : Rule.failAfter(1);
+            // One lost connection says nothing about the event.
+            case DRY_RUN -> Rule.failAfter(kind.isConnectionGone() ? 2 : 1);
         };
     }
 
@@ -197,7 +222,7 @@ public final class FailurePolicy {
         };
     }
 
-    private static Kind kindOf(Throwable failure) {
+    public static Kind kindOf(Throwable failure) {
         return switch (Failures.of(failure)) {
             case COLLISION -> Kind.CONFLICT;
             case TAKEN -> Kind.DUPLICATE_KEY;

@@ -1,4 +1,4 @@
-package dev.warren;
+package dev.warren.messaging.runtime;
 
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.database.Sql;

@@ -1,0 +1,133 @@
+package dev.warren;
+
+import dev.warren.messaging.encoding.CheckedCodec;
+import dev.warren.messaging.encoding.EventClassCheck;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Refuses a service whose description is incomplete or inconsistent. */
+record DescriptionCheck(Description service) {
+
+    private static final Logger log = LoggerFactory.getLogger(Description.class);
+
+    /** @throws IllegalArgumentException if the codec would misread an event that the service consumes */
+    void requireReadableEvents() {
+        var routes = service.participant().routes();
+        if (!(service.codec instanceof JacksonCodec(CheckedCodec checked))) {
+            service.genericTypes
+                    .values()
+                    .forEach(it -> log.warn(
+                            "An EventCodec reads {} without its type arguments, so its generic fields may get the wrong types."
+                                    + " Use an event class that is not generic",
+                            it));
+            return;
+        }
+        for (Class<?> event : service.consumed) {
+            boolean isForeign = routes.hasSource(service.definition(event).name());
+            Type type = service.genericTypes.getOrDefault(event, event);
+            if (!checked.usesFramework(type, isForeign)) {
+                EventClassCheck.consumed(checked, event, type, isForeign);
+            }
+        }
+        var written = service.published.stream()
+                .filter(it -> !checked.usesFramework(it, service.routing.destinations.containsKey(it)))
+                .toList();
+        written.forEach(it -> EventClassCheck.requireContent(checked, it));
+        service.routing.destinations.keySet().forEach(checked::publishesToExistingExchange);
+        written.stream()
+                .filter(it -> !service.consumed.contains(it))
+                .forEach(it -> EventClassCheck.published(checked, it));
+    }
+
+    void requireHandlers() {
+        var ofSagas = service.sagas.consumedByHandler();
+        var handled = new HashSet<Class<?>>();
+        ofSagas.values().forEach(handled::addAll);
+        for (var handler : service.handlers) {
+            if (ofSagas.containsKey(handler.name())) {
+                throw new IllegalArgumentException(
+                        "The handler name %s is used by a saga. Choose another name".formatted(handler.name()));
+            }
+            handled.add(handler.event());
+        }
+        for (Class<?> event : handled) {
+            if (service.upcasts.containsKey(event)) {
+                throw new IllegalArgumentException(
+                        "%s is upcast to %s, so its handler would never be called. Remove the handler or the upcast"
+                                .formatted(
+                                        event.getName(), service.upcast(event).getName()));
+            }
+        }
+        service.sagas.requireComplete(service.events());
+        requireErasure(service.declaredHandlers().stream()
+                .anyMatch(it ->
+                        service.privacy().endsWith(it.type()) && it.execution().transactional()));
+        var without = service.names(Stream.concat(
+                        service.consumed.stream().<Class<?>>map(service::upcast), service.retries.keySet().stream())
+                .filter(event -> !handled.contains(event)));
+        if (!without.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has no handler for %s. Add one with on(…), or start the service with a decider"
+                            .formatted(service.name, without));
+        }
+        Routing.warnOfSharedSources(service.participant().routes(), service.events(), service.declaredHandlers());
+    }
+
+    private void requireErasure(boolean isHandled) {
+        if (service.erasingEvent != null && !isHandled && !service.published.contains(service.erasingEvent)) {
+            throw new IllegalArgumentException(
+                    "%s would never erase a subject. Publish %s, or consume it in a transactional handler or a decider"
+                            .formatted(service.name, service.erasingEvent.getName()));
+        }
+        service.newestTypes().forEach((old, newest) -> {
+            if (service.privacy().endsWith(newest) && !service.privacy().endsWith(old)) {
+                throw new IllegalArgumentException(
+                        ("%s is upcast to %s, but would not erase its subject, because only the versions of that name do."
+                                        + " Remove the upcast, and publish the erasing event from a handler of the old one")
+                                .formatted(old, newest));
+            }
+        });
+        service.erasureRules().ifPresent(ErasureRules::check);
+    }
+
+    void requireNoHandlers() {
+        if (!service.sagas.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has sagas, so its decider cannot have its own table. Add the decider with saga(DeciderDefinition.of(…))"
+                            .formatted(service.name));
+        }
+        requireErasure(service.consumed.contains(service.erasingEvent));
+        if (!service.routing.sources.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s has a decider, which cannot consume from an existing queue or exchange. Use handlers, or give the"
+                                    + " event an alias and bind the service's queue")
+                            .formatted(service.name));
+        }
+        var handled = service.names(Stream.concat(
+                service.handlers.stream().<Class<?>>map(HandlerBuilder::event), service.retries.keySet().stream()));
+        if (!handled.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s has a decider, so it cannot also have handlers or retries for %s. Declare these "
+                                    + "events with consumes(…) and handle them in the decider, or add the decider"
+                                    + " with saga(DeciderDefinition.of(…))")
+                            .formatted(service.name, handled));
+        }
+        if (!service.consumeInterceptors.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s has a decider, but a ConsumeInterceptor runs only around handlers. Remove the interceptor"
+                            .formatted(service.name));
+        }
+        var ordered = service.names(service.events().definitions().stream()
+                .filter(EventDefinition::ordered)
+                .map(EventDefinition::type));
+        if (!ordered.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("%s has a decider, which does not support ordered events. Remove ordered = true from %s"
+                                    + " and compare sequence numbers in the decider instead")
+                            .formatted(service.name, ordered));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.warren.messaging.runtime;
+
+import dev.warren.messaging.broker.Backoff;
+import dev.warren.messaging.database.FailurePolicy;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/** Repeats a step of the start that got no working connection. */
+final class StartupRetry {
+
+    private StartupRetry() {}
+
+    interface Step {
+        void run() throws SQLException, InterruptedException;
+    }
+
+    /**
+     * The consumers are starting by now, and may briefly hold every connection that the database allows. A pool may also
+     * hand out one that the server has closed for being idle.
+     */
+    static void whenConnectionIsFree(Duration timeout, Step step) throws SQLException, InterruptedException {
+        long began = System.nanoTime();
+        var backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
+        while (true) {
+            try {
+                step.run();
+                return;
+            } catch (SQLException e) {
+                if (!FailurePolicy.isTransientAtStartup(e) || System.nanoTime() - began > timeout.toNanos()) {
+                    throw e;
+                }
+                Thread.sleep(backoff.next());
+            }
+        }
+    }
+}
