@@ -122,12 +122,12 @@ class LateMessagesIT {
     }
 
     @Test
-    void a_kept_update_that_fails_after_all_becomes_a_dead_letter_that_can_be_redriven() throws Exception {
+    void a_kept_update_that_fails_becomes_a_dead_letter_that_can_be_redriven() throws Exception {
         var calls = new AtomicInteger();
-        // The calls are for vote 0, for the trial of vote 1, and then for vote 1 after the sleep.
+        // The calls are for vote 0, and then for vote 1 after the sleep.
         Warren warren = run(
                 POLL.sleep("archive", ofDays(1)).updatesOn(Vote.class, (poll, vote) -> {
-                    if (calls.incrementAndGet() == 3) {
+                    if (calls.incrementAndGet() == 2) {
                         throw new IllegalStateException("not now");
                     }
                     return poll.with(vote);

@@ -40,8 +40,12 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
                 .reduce(time, (a, b) -> a.isAfter(b) ? a : b);
     }
 
+    boolean isFull() {
+        return kept().size() >= Updates.MOST_KEPT;
+    }
+
     void keepEvent(Object event, Instant publishedAt, boolean isOrdered) throws Transition.RejectedException {
-        if (kept().size() >= Updates.MOST_KEPT) {
+        if (isFull()) {
             throw new Transition.RejectedException("keeps no further event until its sleep has ended");
         }
         keep(StepState.PENDING.withReply(event).withProblem(publishedAt + " " + isOrdered));

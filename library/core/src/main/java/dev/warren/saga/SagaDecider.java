@@ -37,8 +37,6 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
     /** The reason of a call's failure that stands for its timeout. */
     public static final String TIMED_OUT = "timed out";
 
-    private static final int MOST_SLEEPS_TRIED = 100;
-
     private interface Change<V> {
         void apply(V target) throws RejectedException;
     }
@@ -197,50 +195,11 @@ public final class SagaDecider<T> implements Decider<String, SagaState<T>, SagaI
         if (message instanceof Cancel it) {
             return Optional.of(change(saga, transition -> late.keepCancellation(it.reason(), time, isOrdered)));
         }
-        return Optional.ofNullable(event)
-                .map(it -> change(saga, transition -> late.keepEvent(it, time, isOrdered)))
-                .filter(it -> it instanceof Decision.Decided<SagaState<T>, SagaCall> kept
-                        && canApply(message.key(), kept.state(), time, now, execution))
-                // The timer waits for a message whose own time is earlier, so that one must not wait for the timer.
-                .or(() -> late.sleepBefore(publishedAt) == null
-                        ? Optional.of(decide(state, message, now, execution))
-                        : Optional.empty());
-    }
-
-    /** An event that will fail is not kept, so that it is retried, and its ordered successors wait for it. */
-    private boolean canApply(String key, SagaState<T> state, Instant publishedAt, Instant now, Execution<T> real) {
-        var trial = new Execution<T>() {
-            @Override
-            public T copy(T data) {
-                return real.copy(data);
-            }
-
-            @Override
-            public @Nullable String problem(Throwable failure) {
-                return real.problem(failure);
-            }
-        };
-        var copy = new SagaState<>(
-                state.status(),
-                real.copy(Objects.requireNonNull(state.data())),
-                state.steps(),
-                state.reason(),
-                state.ended(),
-                state.sequence());
-        for (int i = 0; i < MOST_SLEEPS_TRIED; i++) {
-            SagaState<T> before = copy;
-            String sleep = new LateMessages<>(model, new Instance<>(occurrences, key, before, now, trial))
-                    .sleepBefore(publishedAt);
-            if (sleep == null) {
-                return true;
-            }
-            if (!(Requests.orNull(() -> decide(before, new TimedOut(key, sleep), now, trial))
-                    instanceof Decision.Decided<SagaState<T>, SagaCall> woken)) {
-                return false;
-            }
-            copy = woken.state();
+        // The timer waits for a message whose own time is earlier, so that one must not wait for the timer.
+        if (late.isFull() && late.sleepBefore(publishedAt) != null) {
+            return Optional.empty();
         }
-        return false;
+        return Optional.ofNullable(event).map(it -> change(saga, transition -> late.keepEvent(it, time, isOrdered)));
     }
 
     private Decision<SagaState<T>, SagaCall> change(Instance<T> saga, Change<Transition<T>> change) {

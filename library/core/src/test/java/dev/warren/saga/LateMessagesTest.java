@@ -20,6 +20,10 @@ class LateMessagesTest {
     private final SagaRun<Rental> run = Rentals.started(SAGA);
 
     private void arrive(Object event, int second, boolean isOrdered) {
+        run.state = ((Decision.Decided<SagaState<Rental>, SagaCall>) decide(event, second, isOrdered)).state();
+    }
+
+    private Decision<SagaState<Rental>, SagaCall> decide(Object event, int second, boolean isOrdered) {
         var decider = new SagaDecider<>(SAGA.model(), it -> "R");
         var published = new Execution<Rental>() {
             @Override
@@ -27,9 +31,9 @@ class LateMessagesTest {
                 return run.now.plusSeconds(second);
             }
         };
-        var decision = decider.decideInTimeOrder(
-                run.state, decider.toInput(event, 1), isOrdered, run.now.plusSeconds(60), published);
-        run.state = ((Decision.Decided<SagaState<Rental>, SagaCall>) decision.orElseThrow()).state();
+        return decider.decideInTimeOrder(
+                        run.state, decider.toInput(event, 1), isOrdered, run.now.plusSeconds(60), published)
+                .orElseThrow();
     }
 
     @Test
@@ -59,5 +63,14 @@ class LateMessagesTest {
         run.expire();
 
         assertThat(run.state.status()).isEqualTo(SagaStatus.COMPENSATED);
+    }
+
+    @Test
+    void an_ordered_update_beyond_the_limit_is_rejected_rather_than_applied_before_its_predecessors() {
+        for (int i = 0; i < Updates.MOST_KEPT; i++) {
+            arrive(new Rentals.Extended("R", 11), 11, true);
+        }
+
+        assertThat(decide(new Rentals.Extended("R", 9), 9, true)).isInstanceOf(Decision.Contradiction.class);
     }
 }

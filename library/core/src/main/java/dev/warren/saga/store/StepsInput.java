@@ -15,12 +15,7 @@ sealed interface StepsInput {
     record Start(
             SagaInput start,
             Map<String, String> headers,
-            @Nullable SagaOrigin origin) implements StepsInput {
-
-        public Start(SagaInput start, Map<String, String> headers) {
-            this(start, headers, null);
-        }
-    }
+            @Nullable SagaOrigin origin) implements StepsInput {}
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}
