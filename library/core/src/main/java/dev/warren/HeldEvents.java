@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Inspects and releases {@linkplain Event#ordered() ordered} events that are held back because an earlier event with
@@ -45,6 +47,8 @@ public final class HeldEvents {
 
     /** An awaited event, and the handler that waits for it. */
     private record Wait(Recipient recipient, Awaited awaited) {}
+
+    private static final Logger log = LoggerFactory.getLogger(HeldEvents.class);
 
     private final Participant participant;
 
@@ -98,6 +102,7 @@ public final class HeldEvents {
 
             release(recipient, event);
         }
+        log.warn("Ordered event {} is skipped. If it still arrives, it is not handled", event);
     }
 
     private void release(Recipient recipient, UUID event) throws SQLException {

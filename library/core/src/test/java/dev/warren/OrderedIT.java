@@ -3,6 +3,9 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.slf4j.LoggerFactory;
 
 /** A bank publishes what happens to accounts, and two instances of a statement service consume some of it in order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -128,7 +133,17 @@ class OrderedIT {
         publish(new Booked("lost", 2));
 
         var awaited = await().until(() -> statements.heldEvents().awaited(10), it -> !it.isEmpty());
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.list = new CopyOnWriteArrayList<>();
+        logged.start();
+        var logger = (Logger) LoggerFactory.getLogger(HeldEvents.class);
+        logger.addAppender(logged);
         statements.heldEvents().skip(awaited.getFirst().event());
+        logger.detachAppender(logged);
+
+        assertThat(logged.list)
+                .anyMatch(it ->
+                        it.getFormattedMessage().contains(awaited.getFirst().event() + " is skipped"));
 
         awaitLines("lost", 2);
     }

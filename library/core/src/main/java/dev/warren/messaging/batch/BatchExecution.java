@@ -3,7 +3,6 @@ package dev.warren.messaging.batch;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.consume.Outcome;
-import dev.warren.messaging.database.Availability;
 import dev.warren.messaging.database.FailurePolicy;
 import dev.warren.messaging.database.FailurePolicy.Action;
 import dev.warren.messaging.database.FailurePolicy.Kind;
@@ -167,8 +166,7 @@ final class BatchExecution<I, S> {
     }
 
     private FailurePolicy policy(Work work) {
-        return new FailurePolicy(
-                work, () -> Availability.require(transaction.database().transactions()));
+        return FailurePolicy.of(work, transaction.database().transactions());
     }
 
     /** Ends an arrival that fails even alone. */

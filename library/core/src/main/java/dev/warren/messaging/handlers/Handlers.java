@@ -149,6 +149,21 @@ public final class Handlers implements QueueConsumer {
             MeterRegistry meters,
             Deliveries deliveries,
             Route.Sagas sagas) {
+        this(application, environment, source, configuration, settings, meters, deliveries, sagas, true);
+    }
+
+    /** @param startsThreads false if the caller calls {@link #startThreads} */
+    @ApiStatus.Internal
+    public Handlers(
+            Application application,
+            Environment environment,
+            Source source,
+            MessagingConfiguration configuration,
+            HandlerSettings settings,
+            MeterRegistry meters,
+            Deliveries deliveries,
+            Route.Sagas sagas,
+            boolean startsThreads) {
         this.application = application;
         this.environment = environment;
         service = environment.service();
@@ -213,6 +228,13 @@ public final class Handlers implements QueueConsumer {
                     .tag("handler", name)
                     .register(meters);
         }
+        if (startsThreads) {
+            startThreads();
+        }
+    }
+
+    @ApiStatus.Internal
+    public void startThreads() {
         workers.values().forEach(Workers::start);
         Waits.thread("handler-timer", this::inspect).start();
     }

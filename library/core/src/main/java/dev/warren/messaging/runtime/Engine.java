@@ -10,6 +10,7 @@ import dev.warren.messaging.broker.Link;
 import dev.warren.messaging.broker.Links;
 import dev.warren.messaging.broker.Waits;
 import dev.warren.messaging.database.Schema;
+import dev.warren.messaging.handlers.Handlers;
 import dev.warren.messaging.health.ProgressMonitor;
 import dev.warren.messaging.health.Unfinished;
 import dev.warren.messaging.recurring.Repeats;
@@ -76,6 +77,8 @@ public final class Engine {
         }
         service = parts;
         Links links = parts.path.links();
+        parts.registry.describe(parts::profile);
+        parts.handlers.ifPresent(Handlers::startThreads);
         parts.handlers.ifPresent(it -> lifecycle.add(Phase.HANDLERS, it::close));
         lifecycle.add(Phase.CONNECTIONS, parts.path.owner()::close);
         lifecycle.start(Phase.CONNECTIONS, links.consuming()::start, links.consuming()::close);
@@ -142,7 +145,8 @@ public final class Engine {
     }
 
     /**
-     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. It waits for step 3, and then runs beside step 4.
+     * Step 5, only for a {@code WarrenBuilder}, on the caller's thread. Apart from the requests, it waits for step 3,
+     * and runs beside step 4. If it fails, the builder stops everything.
      * The shop's services do not wait, and call {@link #startRequests} and {@link #startAnswering} as they need them.
      */
     public Requests startApplication(ApplicationParts application, Duration timeout)

@@ -56,7 +56,7 @@ public final class MessagePath {
     /** A call that takes longer is made again with its key after the next start. */
     static final Duration EFFECTS_AT_STOP = Duration.ofSeconds(4);
 
-    /** The larger part of what {@link #stop} may take: what a batch has begun is better ended than interrupted. */
+    /** The larger part of what a stop may take: what a batch has begun is better ended than interrupted. */
     static final Duration BATCHES_AT_STOP = Duration.ofSeconds(12);
 
     public final Participant participant;

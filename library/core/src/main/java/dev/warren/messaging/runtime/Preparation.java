@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Makes the tables as soon as there is a database to make them in. Its trouble may be asked for by anybody. */
 final class Preparation {
 
-    private static final Logger log = LoggerFactory.getLogger(Preparation.class);
+    private static final Logger log = LoggerFactory.getLogger("dev.warren.messaging.batch.Preparation");
 
     private final ProblemLog failures = new ProblemLog(log);
     private final Migrations migrations;

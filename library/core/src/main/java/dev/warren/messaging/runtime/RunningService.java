@@ -173,7 +173,6 @@ public final class RunningService {
                 ? Optional.of(new JournalAge(links.consuming(), clock, meters))
                 : Optional.empty();
         measure();
-        registry.describe(this::profile);
     }
 
     private RecoveryContext recoveryContext(ServiceDefinition<?, ?, ?, ?, ?> definition) {
@@ -230,10 +229,11 @@ public final class RunningService {
                         .inOrder(application.handlers().stream()
                                 .filter(it -> it.ordered() && it.name().equals(saga.name()))
                                 .map(HandlerDefinition::type)
-                                .collect(Collectors.toSet())));
+                                .collect(Collectors.toSet())),
+                /* startsThreads= */ false);
     }
 
-    private Profile profile() {
+    Profile profile() {
         return Profile.of(
                         participant,
                         contract.types().stream().filter(participant::publishes).toList(),
