@@ -2,11 +2,14 @@ package dev.warren.local;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Command lines for another JVM of the JDK that this one runs on. */
 @API(status = INTERNAL)
@@ -17,10 +20,14 @@ public final class Jvm {
 
     /**
      * For a JVM that exits before C2 pays off. With C1 alone the code cache is small, and a growing code cache or
-     * metaspace would trigger full collections.
+     * metaspace would trigger full collections. Verifying its classes would take a tenth of its start.
      */
-    public static final List<String> SHORT_LIVED =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m", "-XX:MetaspaceSize=128m");
+    public static final List<String> SHORT_LIVED = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=240m",
+            "-XX:MetaspaceSize=128m",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
 
     private Jvm() {}
 
@@ -33,7 +40,7 @@ public final class Jvm {
 
     /** The same for a program that a test starts and soon ends, in this one's {@link #place}. */
     public static List<String> brief(String... arguments) {
-        return command(Stream.of(List.of("-XX:+UseSerialGC"), SHORT_LIVED, place(), List.of(arguments))
+        return command(Stream.of(List.of("-XX:+UseSerialGC"), SHORT_LIVED, hugePages(), place(), List.of(arguments))
                 .flatMap(List::stream)
                 .toList());
     }
@@ -44,5 +51,16 @@ public final class Jvm {
                 .filter(name -> !System.getProperty(name, "").isBlank())
                 .map(name -> "-D%s=%s".formatted(name, System.getProperty(name)))
                 .toList();
+    }
+
+    /** Returns the flag for huge pages where Linux offers them. Elsewhere the JVM would warn of it, or not know it. */
+    @ApiStatus.Internal
+    public static List<String> hugePages() {
+        try {
+            String modes = Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"));
+            return modes.contains("[never]") ? List.of() : List.of("-XX:+UseTransparentHugePages");
+        } catch (IOException notLinux) {
+            return List.of();
+        }
     }
 }

@@ -14,7 +14,6 @@ import dev.warren.system.launcher.State.ServiceRun;
 import dev.warren.system.load.Edge;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,16 +40,16 @@ public final class ServicePart {
 
     /**
      * A service has no hot spot, so deep inlining costs more than it gains. Much of its code runs once per batch, and
-     * with the default thresholds would stay in the slow profiling tier for thousands of orders. Containers get the same
-     * flags from {@code deploy/docker/start}.
+     * with the default thresholds would stay in the slow profiling tier for thousands of orders. The other thresholds
+     * stay, because lower ones compile code that only the start needs. Containers get the same flags
+     * from {@code deploy/docker/start}.
      */
     private static final List<String> COMPILER = List.of(
             "-XX:MaxInlineLevel=5",
             "-XX:FreqInlineSize=60",
             "-XX:InlineSmallCode=700",
-            "-XX:CompileThresholdScaling=0.2");
-
-    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+            "-XX:Tier4InvocationThreshold=1000",
+            "-XX:Tier4MinInvocationThreshold=120");
 
     /** The old generation is as large as what it holds, and a service at rest shrinks it; the young one keeps its third of the heap. */
     private static final List<String> SHRINKING_HEAP = List.of(
@@ -124,10 +123,8 @@ public final class ServicePart {
         var arguments = new ArrayList<>(List.of(
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED"));
         arguments.addAll(COMPILER);
-        if (offersHugePages()) {
-            // At low rates, each order begins with many TLB misses.
-            arguments.add("-XX:+UseTransparentHugePages");
-        }
+        // At low rates, each order begins with many TLB misses.
+        arguments.addAll(Jvm.hugePages());
         // Older ones may collect all of the heap each time that it grows.
         if (Runtime.version().feature() >= 25) {
             arguments.addAll(SHRINKING_HEAP);
@@ -137,15 +134,6 @@ public final class ServicePart {
             }
         }
         return arguments;
-    }
-
-    /** Elsewhere the JVM would warn of the flag, or not know it. */
-    private static boolean offersHugePages() {
-        try {
-            return !Files.readString(HUGE_PAGES).contains("[never]");
-        } catch (IOException notLinux) {
-            return false;
-        }
     }
 
     private static int freePort(Optional<ServiceRun> before) {
