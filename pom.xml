@@ -634,7 +634,7 @@
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-                        <argLine>${test.memory} ${test.place} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
+                        <argLine>${test.memory} ${test.place} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.flags}</argLine>
                         <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
                         <systemPropertyVariables>
                             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
@@ -676,7 +676,7 @@
                         <sourceFileIncludes>${api.sources}</sourceFileIncludes>
                         <doclint>all,-missing</doclint>
                         <quiet>true</quiet>
-                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                        <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC,-J-XX:ReservedCodeCacheSize=240m,-J-XX:MetaspaceSize=128m,-J-XX:+UnlockDiagnosticVMOptions,-J-XX:-BytecodeVerificationRemote</additionalJOptions>
                         <!-- On the class path: two jars for mail share their packages. -->
                         <legacyMode>true</legacyMode>
                     </configuration>

@@ -15,7 +15,7 @@
     <properties>
         <module.name>dev.warren.messaging</module.name>
         <!-- No other module can run beside this one, and many of its tests wait for a timeout. -->
-        <test.threads>5</test.threads>
+        <test.threads>6</test.threads>
     </properties>
 
     <dependencies>

@@ -132,6 +132,7 @@ class SharedBrokerIT {
             }
             for (int delivery = 0; delivery < 25; delivery++) {
                 var first = await().pollInSameThread()
+                        .pollDelay(Duration.ofMillis(2))
                         .pollInterval(Duration.ofMillis(2))
                         .until(() -> channel.basicGet(queue, false), Objects::nonNull);
                 if (delivery == 0) {

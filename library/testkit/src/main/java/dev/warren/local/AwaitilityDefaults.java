@@ -3,6 +3,8 @@ package dev.warren.local;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.Extension;
 
@@ -16,16 +18,25 @@ public final class AwaitilityDefaults implements Extension {
     /** Sets the timeout here and not in a callback, because field initializers of a test class may run before any callback. */
     public AwaitilityDefaults() throws ReflectiveOperationException {
         if (Boolean.getBoolean("warren.test.awaitility-defaults")) {
-            setDefaultTimeout();
+            setDefaults();
         }
     }
 
     /** Uses reflection so that the test kit does not depend on Awaitility. */
-    private static void setDefaultTimeout() throws ReflectiveOperationException {
+    private static void setDefaults() throws ReflectiveOperationException {
         try {
-            Class.forName("org.awaitility.Awaitility")
-                    .getMethod("setDefaultTimeout", Duration.class)
-                    .invoke(null, Await.LIMIT);
+            Class<?> awaitility = Class.forName("org.awaitility.Awaitility");
+            awaitility.getMethod("setDefaultTimeout", Duration.class).invoke(null, Await.LIMIT);
+            // A long wait polls less often, so that it leaves the processor to the awaited work.
+            UnaryOperator<Duration> next = last -> Duration.ofMillis(Math.clamp(last.toMillis() + 10, 100, 400));
+            String intervals = "org.awaitility.pollinterval.";
+            Object growing = Class.forName(intervals + "IterativePollInterval")
+                    .getConstructor(Function.class)
+                    .newInstance(next);
+            awaitility
+                    .getMethod("setDefaultPollInterval", Class.forName(intervals + "PollInterval"))
+                    .invoke(null, growing);
+            awaitility.getMethod("setDefaultPollDelay", Duration.class).invoke(null, Duration.ofMillis(100));
         } catch (ClassNotFoundException e) {
             // The tests of this module do not use Awaitility.
         }

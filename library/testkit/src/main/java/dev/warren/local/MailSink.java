@@ -60,7 +60,7 @@ public final class MailSink implements AutoCloseable {
         ServerSetup setup = new ServerSetup(
                 smtpPort, "127.0.0.1", encrypted ? ServerSetup.PROTOCOL_SMTPS : ServerSetup.PROTOCOL_SMTP);
         setup.setServerStartupTimeout(START_MILLIS);
-        mail = new GreenMail(setup);
+        mail = new SingleSessionGreenMail(setup);
         // Instead of one mailbox for each address, which would be kept for ever.
         mail.getUserManager().setMessageDeliveryHandler((message, recipient) -> {
             mailbox.receive(message);

@@ -59,7 +59,8 @@ class RegistryCostIT {
             var listener = new Listener(world);
             await().until(() -> !listener.registry.instances().isEmpty());
             crowd.answer();
-            await().pollInterval(Duration.ofMillis(10))
+            await().pollDelay(Duration.ofMillis(10))
+                    .pollInterval(Duration.ofMillis(10))
                     .until(() -> listener.registry.instances().size() == size + 1);
             Duration full = Duration.ofNanos(System.nanoTime() - joined);
             long answers = crowd.said() - before;

@@ -25,17 +25,19 @@ class CapacityIT {
                         .start()
                         .awaitWorking()) {
             door.shut();
-            await().pollInterval(Duration.ofMillis(20)).untilAsserted(() -> {
-                try {
-                    world.command(service, tally, 1);
-                    assertThat(false).as("refused").isTrue();
-                } catch (ExecutionException e) {
-                    assertThat(e)
-                            .cause()
-                            .isInstanceOf(UnavailableException.class)
-                            .hasMessageContaining("messaging.outbox.capacity");
-                }
-            });
+            await().pollDelay(Duration.ofMillis(20))
+                    .pollInterval(Duration.ofMillis(20))
+                    .untilAsserted(() -> {
+                        try {
+                            world.command(service, tally, 1);
+                            assertThat(false).as("refused").isTrue();
+                        } catch (ExecutionException e) {
+                            assertThat(e)
+                                    .cause()
+                                    .isInstanceOf(UnavailableException.class)
+                                    .hasMessageContaining("messaging.outbox.capacity");
+                        }
+                    });
             assertThat(world.books.outbox()).isGreaterThanOrEqualTo(10);
             door.open();
             world.awaitAccountsInOrder();

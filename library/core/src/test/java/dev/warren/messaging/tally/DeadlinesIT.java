@@ -64,11 +64,13 @@ class DeadlinesIT {
                     .isGreaterThanOrEqualTo(OUTAGE)
                     .isLessThan(OUTAGE.multipliedBy(2));
             assertThat(world.books.total(tally)).isZero();
-            await().pollInterval(Duration.ofMillis(10)).until(() -> {
-                one.command(new Add(TallyWorld.aTally(), 1));
-                clock.advance(STEP);
-                return world.books.total(tally) == 1;
-            });
+            await().pollDelay(Duration.ofMillis(10))
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> {
+                        one.command(new Add(TallyWorld.aTally(), 1));
+                        clock.advance(STEP);
+                        return world.books.total(tally) == 1;
+                    });
         }
     }
 

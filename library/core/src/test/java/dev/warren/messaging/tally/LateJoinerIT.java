@@ -115,7 +115,10 @@ class LateJoinerIT {
                                 elsewhere.withBroker(broker).withDatabase(database),
                                 Setup.usual().with(TallyService.LATE).inBatches(32, 64))
                         .start()) {
-            await().pollInterval(Duration.ofMillis(5)).ignoreExceptions().until(() -> lateBooks.handled() > 0);
+            await().pollDelay(Duration.ofMillis(5))
+                    .pollInterval(Duration.ofMillis(5))
+                    .ignoreExceptions()
+                    .until(() -> lateBooks.handled() > 0);
             database.shut();
             broker.cut();
             long handled = lateBooks.handled();

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class Broker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Broker.class);
 
-    /** How old the totals of its queues may be, which they tell every half second, with room for one that is slow to. */
-    public static final Duration FIGURES_AGE = Duration.ofSeconds(1);
+    /** How old the totals of its queues may be, which they tell every second, with room for one that is slow to. */
+    public static final Duration FIGURES_AGE = Duration.ofSeconds(2);
 
     /**
      * A quorum queue tells its totals every five seconds by the broker's own choice. Every other figure takes two more steps as long: the node
@@ -42,7 +42,7 @@ public final class Broker implements AutoCloseable {
      */
     private static final String FREQUENT_FIGURES = """
             [{rabbit,
-              [{quorum_tick_interval, 500}, {stream_tick_interval, 500}, {collect_statistics_interval, 500}]},
+              [{quorum_tick_interval, 1000}, {stream_tick_interval, 1000}, {collect_statistics_interval, 1000}]},
              {rabbitmq_management,
               [{sample_retention_policies, [{global, [{60, 1}]}, {basic, [{60, 1}]}, {detailed, [{60, 1}]}]}]}].
             """;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.warren.local.Folders;
+import dev.warren.local.Jvm;
 import dev.warren.local.Ports;
 import dev.warren.local.PrivateFile;
 import dev.warren.local.RabbitInstallation;
@@ -31,7 +32,7 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
 
     /** The services start once and handle a few orders, so C2, early compilation and a CDS archive only cost time. */
     private static final String SHORT_LIVED =
-            "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2 -XX:-AutoCreateSharedArchive";
+            String.join(" ", Jvm.SHORT_LIVED) + " -XX:CompileThresholdScaling=2 -XX:-AutoCreateSharedArchive";
 
     private final Path folder = Path.of(System.getProperty("java.io.tmpdir"), "warren-project-" + UUID.randomUUID());
 

@@ -244,7 +244,7 @@ class CheckerIT {
         try (var connection = rig.database().connect("order-service");
                 var statement = connection.createStatement()) {
             statement.execute("update orders set outstanding = 'REFUND' where reason = 'INSUFFICIENT_CREDIT'");
-            var seen = new Quiescence(system, Duration.ofSeconds(1)).await(Duration.ofSeconds(3));
+            var seen = new Quiescence(system, Broker.FIGURES_AGE).await(Duration.ofSeconds(4));
             statement.execute("update orders set outstanding = 'NOTHING' where reason = 'INSUFFICIENT_CREDIT'");
             assertThat(seen)
                     .singleElement()

@@ -135,7 +135,8 @@ class FeedIT {
                     },
                     (CancelCallback) tag -> {});
             // What is there comes at once; who compared too early compares again.
-            await().pollInterval(Duration.ofMillis(50))
+            await().pollDelay(Duration.ofMillis(50))
+                    .pollInterval(Duration.ofMillis(50))
                     .atMost(LIMIT)
                     .until(() -> System.nanoTime() - lastAt[0]
                             > Duration.ofMillis(300).toNanos());

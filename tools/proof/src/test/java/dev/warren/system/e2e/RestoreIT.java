@@ -23,6 +23,7 @@ import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
+import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -80,7 +81,7 @@ class RestoreIT {
 
     @BeforeAll
     static void back_up_while_an_order_waits_for_every_service() throws Exception {
-        var site = Site.ofTest("restore");
+        var site = Site.ofTest("restore").with(SharedRig.SLOWER_HEARTBEATS);
         rig = Rig.at(site);
         rig.start();
         load = new Load(rig.edge("order-service"));

@@ -8,6 +8,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,7 +52,9 @@ class ShopRowsReadIT {
 
     @Test
     void no_periodic_or_per_order_statement_reads_a_whole_table() throws Exception {
-        try (var rig = Rig.at(Site.ofTest("rows-read").with(Map.of("MESSAGING_RETENTION_INTERVAL", "3s")))
+        try (var rig = Rig.at(Site.ofTest("rows-read")
+                        .with(SharedRig.SLOWER_HEARTBEATS)
+                        .with(Map.of("MESSAGING_RETENTION_INTERVAL", "3s")))
                 .start()) {
             try (var connection = rig.database().connect("order-service")) {
                 Sql.update(connection, "insert into prices values (gen_random_uuid(), 'book', 'EUR', 100)");

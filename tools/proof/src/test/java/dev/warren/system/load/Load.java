@@ -144,7 +144,8 @@ public final class Load {
 
         /** Blocks until so many are accepted. */
         public Clients awaitAccepted(int orders) {
-            await().pollInterval(Duration.ofMillis(10))
+            await().pollDelay(Duration.ofMillis(10))
+                    .pollInterval(Duration.ofMillis(10))
                     .atMost(Looking.SOON)
                     .until(accepted::size, now -> now >= orders);
             return this;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.Command;
 import dev.warren.local.TestTool;
-import dev.warren.system.rig.NeedsNoSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +20,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements. */
-@NeedsNoSystem
-@Order(NeedsNoSystem.LATE)
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class ReleaseIT {
     private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
@@ -50,7 +49,11 @@ class ReleaseIT {
         // By default, the agent hashes the passphrase for a third of a second for each signature.
         Files.writeString(folder.resolve("keys/gpg-agent.conf"), "s2k-count 65536\n");
         succeed("gpg", "--batch", "--passphrase", PASSPHRASE, "--quick-generate-key", KEY, "ed25519", "sign");
+        // Nothing in the build can time out, so it takes only the processor time that the other tests leave.
         succeed(
+                "nice",
+                "-n",
+                "19",
                 PROJECT + "/warren",
                 "release",
                 VERSION,

@@ -72,7 +72,9 @@ class ServiceProcessTest {
     void writing_the_cds_archive_does_not_count_against_the_stop_limit() {
         Path archive = folder.resolve("stub.jsa");
         launchAndTerminate("-XX:ArchiveClassesAtExit=" + archive);
-        await().pollInterval(Duration.ofMillis(10)).until(service::hasBegunCdsDump);
+        await().pollDelay(Duration.ofMillis(10))
+                .pollInterval(Duration.ofMillis(10))
+                .until(service::hasBegunCdsDump);
 
         service.stop(Duration.ZERO);
 

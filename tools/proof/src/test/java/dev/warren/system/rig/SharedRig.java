@@ -38,7 +38,7 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     public static final int LAST = Integer.MAX_VALUE;
 
     /** For most of their long lives these services do nothing else. */
-    private static final Map<String, String> SLOWER_HEARTBEATS =
+    public static final Map<String, String> SLOWER_HEARTBEATS =
             Map.of("MESSAGING_REGISTRY_INTERVAL", "1500ms", "MESSAGING_REGISTRY_EXPIRY", "4500ms");
 
     /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */

@@ -20,7 +20,7 @@ public final class Quiescence {
     private final LiveSystem system;
     private final Duration interval;
     private @Nullable Instant quietSince;
-    private Map<String, Long> underWay = Map.of("not checked yet", 0L);
+    private Map<String, Long> underWay = new TreeMap<>();
 
     /** @param interval how long it must stay quiet: longer than the broker's figures are old, or it may miss some */
     public Quiescence(LiveSystem system, Duration interval) {
@@ -37,6 +37,7 @@ public final class Quiescence {
         if (Await.until(atMost, LOOK, this::isQuietForLong)) {
             return List.of();
         }
+        underWay.putAll(underWay(Integer.MAX_VALUE));
         return underWay.entrySet().stream()
                 .map(it -> new Violation(
                         Invariant.QUIET,
@@ -48,7 +49,8 @@ public final class Quiescence {
     }
 
     private boolean isQuietForLong() {
-        underWay = underWay();
+        // Each count opens a connection, which takes processor time from the awaited work.
+        underWay = underWay(1);
         if (!underWay.isEmpty()) {
             quietSince = null;
             return false;
@@ -60,30 +62,33 @@ public final class Quiescence {
         return !now.isBefore(quietSince.plus(interval));
     }
 
-    /** How much of what; nothing that is zero. A part that cannot be asked counts as one that is not quiet. */
-    private Map<String, Long> underWay() {
+    /** Returns the counts above zero, and asks no database once it has found the limit.
+     * A part that cannot be asked counts as one that is not quiet. */
+    private Map<String, Long> underWay(int limit) {
         var counts = new TreeMap<String, Long>();
         try {
             for (var queue : BrokerAtRest.queues(system)) {
                 counts.put("messages in " + queue.name(), queue.ready() + queue.unacknowledged());
             }
             for (Participant participant : system.participants()) {
-                count("messages in the outbox of", "select count(*) from outbox", participant.name(), counts);
+                count("messages in the outbox of", "select count(*) from outbox", participant.name(), counts, limit);
             }
             count("open or unsettled orders in", """
                     select (select count(*) from orders where deadline is not null)
-                        + (select count(*) from orders where status = 'CANCELLED' and outstanding <> 'NOTHING')""", "order-service", counts);
+                        + (select count(*) from orders where status = 'CANCELLED' and outstanding <> 'NOTHING')""", "order-service", counts, limit);
             count(
                     "payments waiting for the provider in",
                     "select count(*) from payments where deadline is not null"
                             + " and status in ('CAPTURING', 'CAPTURED', 'REFUNDING', 'REFUND_PENDING', 'REFUNDED')",
                     "payment-service",
-                    counts);
+                    counts,
+                    limit);
             count(
                     "unsent notifications in",
                     "select count(*) from notifications where status in ('WAITING_FOR_ADDRESS', 'SENDING')",
                     "notification-service",
-                    counts);
+                    counts,
+                    limit);
         } catch (LocalException e) {
             counts.put(e.getMessage(), 1L);
         }
@@ -91,7 +96,9 @@ public final class Quiescence {
         return counts;
     }
 
-    private void count(String what, String query, String service, Map<String, Long> counts) {
-        counts.put(what + " " + service, system.count(service, query));
+    private void count(String what, String query, String service, Map<String, Long> counts, int limit) {
+        if (counts.values().stream().filter(it -> it != 0).count() < limit) {
+            counts.put(what + " " + service, system.count(service, query));
+        }
     }
 }
