@@ -129,7 +129,13 @@ final class ServiceParts {
             engine.service().unconsumedQueues.add(service.routing.watchedQueues);
             requests = engine.startApplication(
                     new ApplicationParts(
-                            check, definitions, sagas.release, repeats, service.requestFormats, service.answers),
+                            check,
+                            definitions,
+                            sagas.release.declarations(),
+                            sagas.release,
+                            repeats,
+                            service.requestFormats,
+                            service.answers),
                     timeout);
             return commands;
         } catch (InterruptedException | RuntimeException e) {

@@ -25,6 +25,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.warren.events.EventContract;
 import dev.warren.messaging.Messaging;
+import dev.warren.messaging.batch.ServiceRuntime;
 import dev.warren.messaging.broker.Delivery;
 import dev.warren.system.documents.Sources;
 import dev.warren.system.text.Progress;
@@ -223,7 +224,9 @@ class ArchitectureTest {
         }
 
         private static boolean isEntrance(JavaClass type) {
-            return type.isEquivalentTo(Messaging.class) || type.getName().startsWith(Messaging.class.getName() + "$");
+            return type.isEquivalentTo(ServiceRuntime.class)
+                    || type.isEquivalentTo(Messaging.class)
+                    || type.getName().startsWith(Messaging.class.getName() + "$");
         }
 
         /** By Micronaut, beside each bean. */

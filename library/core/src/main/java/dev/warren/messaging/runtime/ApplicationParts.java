@@ -2,10 +2,11 @@ package dev.warren.messaging.runtime;
 
 import dev.warren.messaging.check.StartupCheck;
 import dev.warren.messaging.handlers.HandlerDefinition;
+import dev.warren.messaging.instances.Declared;
+import dev.warren.messaging.instances.InstanceDeclarations;
 import dev.warren.messaging.recurring.Repeats;
 import dev.warren.messaging.requests.Answer;
 import dev.warren.messaging.requests.Formats;
-import dev.warren.saga.store.SagaReleaseCheck;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -14,7 +15,8 @@ import org.jetbrains.annotations.ApiStatus;
 public record ApplicationParts(
         StartupCheck check,
         List<HandlerDefinition> handlers,
-        SagaReleaseCheck sagaReleases,
+        List<Declared> sagas,
+        InstanceDeclarations.Observer sagaReleases,
         Repeats recurringEvents,
         Formats requestFormats,
         List<Answer<?, ?>> answers) {}

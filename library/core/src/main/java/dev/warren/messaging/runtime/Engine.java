@@ -1,7 +1,5 @@
 package dev.warren.messaging.runtime;
 
-import static dev.warren.messaging.runtime.StartupRetry.whenConnectionIsFree;
-
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Settings;
@@ -160,9 +158,9 @@ public final class Engine {
         }
         parts.declareToOtherInstances(application, timeout);
         Repeats recurring = application.recurringEvents();
-        whenConnectionIsFree(
-                timeout,
-                () -> lifecycle.start(Phase.APPLICATION, () -> recurring.start(parts.instances), recurring::close));
+        new StartupRetry(timeout, parts.path.stopping)
+                .run(() ->
+                        lifecycle.start(Phase.APPLICATION, () -> recurring.start(parts.instances), recurring::close));
         progress.add(Unfinished.Kind.DUE, recurring::overdue);
         return requests;
     }

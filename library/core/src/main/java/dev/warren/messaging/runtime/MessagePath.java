@@ -70,7 +70,7 @@ public final class MessagePath {
     final Optional<Thread> deciding;
     private final Preparation preparation;
     private final TableOwner owner;
-    private final CountDownLatch stopping = new CountDownLatch(1);
+    final CountDownLatch stopping = new CountDownLatch(1);
     private final CompletableFuture<Instant> stopDeadline = new CompletableFuture<>();
     private volatile boolean isOpen;
     private volatile @Nullable Throwable startFailure;

@@ -1,7 +1,5 @@
 package dev.warren.messaging.runtime;
 
-import static dev.warren.messaging.runtime.StartupRetry.whenConnectionIsFree;
-
 import dev.warren.messaging.Contract;
 import dev.warren.messaging.MessagingConfiguration;
 import dev.warren.messaging.Participant;
@@ -270,17 +268,18 @@ public final class RunningService {
     /** Records the ordered types and the sagas of this instance. A new ordered type must be bound first. */
     void declareToOtherInstances(ApplicationParts application, Duration timeout)
             throws SQLException, InterruptedException {
+        var retry = new StartupRetry(timeout, path.stopping);
         var order = new OrderedTypes(participant, application.handlers(), dependencies.clock());
         instances.declare(order.declarations());
-        instances.declare(application.sagaReleases().declarations());
+        instances.declare(application.sagas());
         instances.observe(application.sagaReleases());
-        whenConnectionIsFree(timeout, () -> {
+        retry.run(() -> {
             if (Sql.transact(dependencies.database(), order::hasNewType)) {
                 awaitBroker(timeout);
             }
         });
         instances.observe(order);
-        whenConnectionIsFree(timeout, instances::refresh);
+        retry.run(instances::refresh);
     }
 
     public void awaitBroker(Duration timeout) throws InterruptedException {

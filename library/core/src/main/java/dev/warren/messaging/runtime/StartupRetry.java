@@ -4,11 +4,11 @@ import dev.warren.messaging.broker.Backoff;
 import dev.warren.messaging.database.FailurePolicy;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Repeats a step of the start that got no working connection. */
-final class StartupRetry {
-
-    private StartupRetry() {}
+record StartupRetry(Duration timeout, CountDownLatch stopping) {
 
     interface Step {
         void run() throws SQLException, InterruptedException;
@@ -18,7 +18,7 @@ final class StartupRetry {
      * The consumers are starting by now, and may briefly hold every connection that the database allows. A pool may also
      * hand out one that the server has closed for being idle.
      */
-    static void whenConnectionIsFree(Duration timeout, Step step) throws SQLException, InterruptedException {
+    void run(Step step) throws SQLException, InterruptedException {
         long began = System.nanoTime();
         var backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
         while (true) {
@@ -26,10 +26,11 @@ final class StartupRetry {
                 step.run();
                 return;
             } catch (SQLException e) {
-                if (!FailurePolicy.isTransientAtStartup(e) || System.nanoTime() - began > timeout.toNanos()) {
+                if (!FailurePolicy.isTransientAtStartup(e)
+                        || System.nanoTime() - began > timeout.toNanos()
+                        || stopping.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     throw e;
                 }
-                Thread.sleep(backoff.next());
             }
         }
     }
