@@ -1,5 +1,7 @@
 package dev.warren.messaging.tally;
 
+import dev.warren.local.Await;
+import dev.warren.local.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -23,11 +25,12 @@ public final class Doorway implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong roundTrips = new AtomicLong();
     private ServerSocket entrance;
+    private Thread acceptor;
 
     public Doorway(String host, int serverPort) {
         this.host = host;
         this.serverPort = serverPort;
-        this.entrance = listen(0);
+        this.entrance = listen(Ports.anyFree());
         this.port = entrance.getLocalPort();
         accept(entrance);
     }
@@ -43,6 +46,8 @@ public final class Doorway implements AutoCloseable {
 
     public synchronized void open() {
         if (entrance.isClosed()) {
+            // The system frees the port only when the thread that waited for a connection has left.
+            Await.until(Await.LIMIT, () -> !acceptor.isAlive());
             entrance = listen(port);
             accept(entrance);
         }
@@ -76,7 +81,7 @@ public final class Doorway implements AutoCloseable {
     }
 
     private void accept(ServerSocket through) {
-        Thread.ofVirtual().start(() -> {
+        acceptor = Thread.ofVirtual().start(() -> {
             try {
                 while (true) {
                     Socket client = through.accept();

@@ -64,6 +64,6 @@ public final class CommandsPage {
     }
 
     private static String row(String name, ArgSpec argument) {
-        return "| `%s` | %s |\n".formatted(name, String.join(" ", argument.description()));
+        return "| `%s` | %s |\n".formatted(name.replace("|", "\\|"), String.join(" ", argument.description()));
     }
 }

@@ -249,7 +249,7 @@ class CheckerIT {
             assertThat(seen)
                     .singleElement()
                     .hasToString("QUIET pending work: open or unsettled orders in order-service:"
-                            + " expected none within PT3S but was 1");
+                            + " expected none within PT4S but was 1");
         }
     }
 }
