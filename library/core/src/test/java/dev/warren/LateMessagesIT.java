@@ -11,10 +11,12 @@ import dev.warren.Orders.Charged;
 import dev.warren.Orders.Declined;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.StepBuilder;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -152,5 +154,30 @@ class LateMessagesIT {
 
         assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("cannot apply Vote");
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("counted [0]"));
+    }
+
+    @Test
+    void a_late_reply_that_its_function_rejects_becomes_a_dead_letter_and_changes_nothing() throws Exception {
+        Warren warren = run(
+                POLL.step(
+                                "paid",
+                                s -> s.completesOn(Charged.class, (poll, charged) -> {
+                                            if (charged.equals(new Charged("p", "forged"))) {
+                                                poll.votes().add(9);
+                                                throw new NonRetryableException("forged receipt");
+                                            }
+                                            return poll;
+                                        })
+                                        .noTimeout())
+                        .updatesOn(
+                                Vote.class,
+                                (poll, vote) -> new Poll(
+                                        poll.id(),
+                                        poll.closes(),
+                                        new ArrayList<>(poll.with(vote).votes()))),
+                Stream.of(new Charged("p", "forged"), new Charged("p", "")));
+
+        assertThat(awaitPosition(warren, "poll", "p", "COMPLETED").data()).contains("[0]");
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("forged receipt");
     }
 }

@@ -1,6 +1,7 @@
 package dev.warren.saga;
 
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,9 @@ final class Instance<T> {
 
     /** When the input would have been applied if nothing had delayed it. */
     Instant occurredAt;
+
+    /** A function may reject a kept reply, like one that has just arrived. */
+    boolean isApplyingKeptReply;
 
     @Nullable
     String reason;
@@ -81,6 +85,9 @@ final class Instance<T> {
                 throw e;
             }
             data = data == null ? null : execution.restore(data);
+            if (isApplyingKeptReply && e instanceof NonRetryableException) {
+                throw e;
+            }
             return problem;
         }
     }

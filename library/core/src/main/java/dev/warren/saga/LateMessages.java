@@ -102,9 +102,12 @@ record LateMessages<T>(SagaModel<T> model, Instance<T> saga) {
 
     private void deliver(Receiver receiver, Object event) {
         try {
+            saga.isApplyingKeptReply = !isUpdate(event);
             receiver.receive(event);
         } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
             saga.execution.lateEventFailed(event, saga.occurredAt, e);
+        } finally {
+            saga.isApplyingKeptReply = false;
         }
     }
 
