@@ -40,16 +40,14 @@ public final class ServicePart {
 
     /**
      * A service has no hot spot, so deep inlining costs more than it gains. Much of its code runs once per batch, and
-     * with the default thresholds would stay in the slow profiling tier for thousands of orders. The other thresholds
-     * stay, because lower ones compile code that only the start needs. Containers get the same flags
-     * from {@code deploy/docker/start}.
+     * with the default thresholds would stay in the slow profiling tier for thousands of orders. Containers get the same
+     * flags from {@code deploy/docker/start}.
      */
     private static final List<String> COMPILER = List.of(
             "-XX:MaxInlineLevel=5",
             "-XX:FreqInlineSize=60",
             "-XX:InlineSmallCode=700",
-            "-XX:Tier4InvocationThreshold=1000",
-            "-XX:Tier4MinInvocationThreshold=120");
+            "-XX:CompileThresholdScaling=0.2");
 
     /** The old generation is as large as what it holds, and a service at rest shrinks it; the young one keeps its third of the heap. */
     private static final List<String> SHRINKING_HEAP = List.of(
