@@ -92,7 +92,9 @@ class SelectedTestsIT {
                 .containsPattern("ok .* AppTest");
 
         writeTest("base", "BaseTest", "Runtime.getRuntime().halt(1);");
-        assertThat(run(1, "*Test", "-q")).contains("Crashed tests", "1 passed, 0 failed");
+        assertThat(run(1, "*Test", "-q"))
+                .contains("Crashed tests")
+                .containsPattern("1 passed, 0 failed.*\nFAILED: .*maven-surefire-plugin.* on project base");
     }
 
     @Test

@@ -15,7 +15,13 @@ sealed interface StepsInput {
     record Start(
             SagaInput start,
             Map<String, String> headers,
-            @Nullable SagaOrigin origin) implements StepsInput {}
+            @Nullable SagaOrigin origin) implements StepsInput {
+
+        /** A member of an interface is public, so the released jar contains this constructor. */
+        public Start(SagaInput start, Map<String, String> headers) {
+            this(start, headers, null);
+        }
+    }
 
     /** @param cause the id of the saga command whose handler published the event */
     record Reply(SagaInput.Received received, UUID cause) implements StepsInput {}
