@@ -12,11 +12,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Charge;
 import dev.warren.Orders.Charged;
+import dev.warren.Orders.Declined;
 import dev.warren.Orders.Order;
 import dev.warren.Orders.Refund;
 import dev.warren.Orders.Refunded;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.Effect;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
@@ -168,5 +170,54 @@ class SagaFunctionsIT {
                         .get("pay")
                         .problem())
                 .contains("limit is 1048576");
+    }
+
+    private Warren startWithForgedEarlyReply() throws Exception {
+        var saga = saga("order")
+                .step(
+                        "first",
+                        s -> s.completesOn(Refunded.class)
+                                .failsOn(Declined.class)
+                                .noTimeout())
+                .step(
+                        "pay",
+                        s -> s.publish(Charge.class, it -> new Charge(it.id(), ""))
+                                .completesOn(Charged.class, (it, reply) -> {
+                                    throw new NonRetryableException("forged receipt");
+                                })
+                                .timeout(ofMinutes(5))
+                                .compensate(Refund.class, it -> new Refund(it.id())));
+        Warren warren = workshop.start(service(workshop, saga).on(Refund.class, (it, tx) -> seen.add("refunded")));
+        start(warren, saga, ORDER);
+        workshop.publish(new Charged(ORDER.id(), "forged"));
+        warren.awaitIdle(Await.LIMIT);
+        return warren;
+    }
+
+    @Test
+    void a_rejected_early_reply_parks_its_step_and_spares_the_reply_before_it() throws Exception {
+        Warren warren = startWithForgedEarlyReply();
+
+        workshop.publish(new Refunded(ORDER.id()));
+
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
+        assertThat(awaitPosition(warren, "order", ORDER.id(), "PARKED pay")
+                        .steps()
+                        .get("pay")
+                        .problem())
+                .contains("forged receipt");
+    }
+
+    @Test
+    void a_rejected_early_reply_does_not_keep_a_refusal_from_compensating_the_saga() throws Exception {
+        Warren warren = startWithForgedEarlyReply();
+
+        workshop.publish(new Declined(ORDER.id()));
+
+        warren.awaitIdle(Await.LIMIT);
+        assertThat(workshop.texts("select reason from dead_letters")).isEmpty();
+        awaitPosition(warren, "order", ORDER.id(), "COMPENSATED");
+        await().untilAsserted(() -> assertThat(seen).containsExactly("refunded"));
     }
 }

@@ -76,16 +76,22 @@ final class Instance<T> {
     /** Runs a function of the definition. Returns null, or the problem for which the instance is to be parked. */
     @Nullable
     String attempt(Runnable function) {
+        return attempt(function, true);
+    }
+
+    /** @param mayReject whether a {@link NonRetryableException} rejects the message that is being applied */
+    private @Nullable String attempt(Runnable function, boolean mayReject) {
         try {
             function.run();
             return null;
         } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-            String problem = execution.problem(e);
+            boolean rejects = e instanceof NonRetryableException;
+            String problem = execution.problem(rejects && !mayReject ? new IllegalStateException(e) : e);
             if (problem == null) {
                 throw e;
             }
             data = data == null ? null : execution.restore(data);
-            if (isApplyingKeptReply && e instanceof NonRetryableException) {
+            if (isApplyingKeptReply && rejects && mayReject) {
                 throw e;
             }
             return problem;
@@ -109,10 +115,14 @@ final class Instance<T> {
     @Nullable
     String addToData(Step<T> step, Object result) {
         var success = step.success();
+        // A stored reply is applied because of another message, which must not be rejected in its place.
+        boolean isStored = get(step).reply() == result;
         return success == null
                 ? null
-                : attempt(() -> new DataChanges<>(this)
-                        .reply(step, it -> success.update().apply(it, result)));
+                : attempt(
+                        () -> new DataChanges<>(this)
+                                .reply(step, it -> success.update().apply(it, result)),
+                        !isStored);
     }
 
     void attemptOrPark(Step<T> step, Runnable function) {
