@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +52,23 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
                 unreadable.add(Outcome.Failed.thrown(e, Retries.DEFAULT).reason());
             }
         }
+        var isOver = new AtomicBoolean();
         var all = CompletableFuture.<List<String>>completedFuture(unreadable);
         for (var group : groups.entrySet()) {
             // One group after the other: their open transactions could wait for each other.
-            all = all.thenApplyAsync(reasons -> addFailures(group.getValue(), reasons), group.getKey());
+            all = all.thenApplyAsync(reasons -> addFailures(group.getValue(), reasons, isOver), group.getKey());
         }
+        // A trial that has been cancelled must release its thread and its locks.
+        var unused = all.whenComplete((reasons, failure) -> isOver.set(true));
         return all;
     }
 
     /** An event sees what those before it have stored, back to the last that ended a transaction. */
-    private List<String> addFailures(Queue<IncomingEvent> events, List<String> reasons) {
+    private List<String> addFailures(Queue<IncomingEvent> events, List<String> reasons, AtomicBoolean isOver) {
         var policyByPosition = new HashMap<Integer, FailurePolicy>();
         while (!events.isEmpty()) {
-            Throwable failure = runUntilFailure(events, reasons);
-            if (failure == null) {
+            Throwable failure = runUntilFailure(events, reasons, isOver);
+            if (failure == null || isOver.get()) {
                 break;
             }
             Verdict verdict = policyByPosition
@@ -83,12 +87,13 @@ record DryRun(Transactions transactions, Router router) implements Forecast.Tria
         return reasons;
     }
 
-    private @Nullable Throwable runUntilFailure(Queue<IncomingEvent> events, List<String> reasons) {
+    private @Nullable Throwable runUntilFailure(
+            Queue<IncomingEvent> events, List<String> reasons, AtomicBoolean isOver) {
         var failure = new AtomicReference<@Nullable Throwable>();
         try {
             Availability.run(transactions, transaction -> {
                 try {
-                    for (; !events.isEmpty(); events.remove()) {
+                    for (; !events.isEmpty() && !isOver.get(); events.remove()) {
                         events.element()
                                 .route()
                                 .dryRun(events.element(), transaction)

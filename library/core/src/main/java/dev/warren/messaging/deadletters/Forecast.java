@@ -6,6 +6,7 @@ import dev.warren.messaging.broker.MessageSize;
 import dev.warren.messaging.database.BorrowedConnection;
 import dev.warren.messaging.database.Failures;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -134,8 +135,10 @@ public record Forecast(long matching, Map<String, Long> failing, long skipped, L
         } catch (ExecutionException e) {
             throw new SQLException("The forecast failed: " + Failures.reason(Failures.deepest(e)), e);
         } catch (TimeoutException e) {
-            throw new SQLException(
-                    "The forecast timed out after %s s. Check the service's health".formatted(PATIENCE_SECONDS), e);
+            throw new SQLTimeoutException(
+                    "The forecast timed out after %s s. Check the service's health, or select fewer messages of a slow handler"
+                            .formatted(PATIENCE_SECONDS),
+                    e);
         } finally {
             trial.cancel(false);
         }

@@ -10,6 +10,7 @@ import dev.warren.messaging.deadletters.RefusedException.Reason;
 import dev.warren.messaging.limit.RateLimit;
 import dev.warren.messaging.supervision.Supervisor;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,6 +137,9 @@ final class Redrives {
         /** Whether a message has failed again. A forecast calls the handlers, so none is made without that reason. */
         private boolean isForecasting;
 
+        /** Whether a forecast of several has timed out, so that the rest are tried one at a time. */
+        private boolean isSlow;
+
         Run(UUID id, List<UUID> ids, String byWhom, boolean force) {
             this.id = id;
             this.ids = ids;
@@ -149,7 +153,7 @@ final class Redrives {
             try {
                 int from = 0;
                 while (from < ids.size()) {
-                    int size = from == 0 ? 1 : from == 1 ? 10 : rate;
+                    int size = from == 0 || isSlow ? 1 : from == 1 ? 10 : rate;
                     int to = Math.min(ids.size(), from + size);
                     redrive(ids.subList(from, to));
                     from = to;
@@ -175,15 +179,24 @@ final class Redrives {
 
         private void redrive(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
             requireRunning();
-            long wouldFail = isForecasting ? predictedFailures(stage) : 0;
+            long wouldFail;
+            try {
+                wouldFail = isForecasting ? predictedFailures(stage) : 0;
+            } catch (SQLTimeoutException e) {
+                if (stage.size() == 1) {
+                    throw e;
+                }
+                isSlow = true;
+                keep(Redrive.Status.RUNNING, null);
+                redriveEach(stage);
+                return;
+            }
             if (wouldFail == stage.size()) {
                 stillParked += wouldFail;
                 keep(Redrive.Status.RUNNING, null);
             } else if (wouldFail > 0) {
                 // A forecast does not name the dead letters that fail, and each may depend on those before it.
-                for (UUID letter : stage) {
-                    redrive(List.of(letter));
-                }
+                redriveEach(stage);
             } else {
                 int failures = awaitAnswers(send(stage));
                 unpredictedFailures += isForecasting ? failures : 0;
@@ -191,6 +204,12 @@ final class Redrives {
                 if (unpredictedFailures >= MAX_UNPREDICTED_FAILURES) {
                     throw new StoppedException("too many messages failed; " + firstProblem);
                 }
+            }
+        }
+
+        private void redriveEach(List<UUID> stage) throws SQLException, InterruptedException, StoppedException {
+            for (UUID letter : stage) {
+                redrive(List.of(letter));
             }
         }
 

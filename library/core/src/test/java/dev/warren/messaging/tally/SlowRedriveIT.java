@@ -9,6 +9,7 @@ import dev.warren.messaging.Privacy;
 import dev.warren.messaging.database.RuntimeTables;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
+import dev.warren.messaging.deadletters.Forecast;
 import dev.warren.messaging.deadletters.Redrive;
 import dev.warren.messaging.outbox.WireProperties;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,18 +32,22 @@ class SlowRedriveIT {
 
     private final ShiftedClock clock = new ShiftedClock();
 
-    @Test
-    void a_bulk_redrive_continues_while_messages_are_handled_and_stops_when_none_is() throws Exception {
+    private DeadLetters sixDeadLetters(Forecast.Trial trial) throws Exception {
         tables.run("""
         insert into dead_letters select id, id, '', 'a.b.v1', '', 'slow', 1, now(), now(), 'PARKED', 1, ?, ''
         from (select gen_random_uuid() as id from generate_series(1, 6)) as ids""", WireProperties.write(new BasicProperties()));
-        try (var letters = new DeadLetters(
+        return new DeadLetters(
                 new Participant("slow", "a", Set.of()),
                 tables.database,
                 sent -> {},
-                unused -> CompletableFuture.completedFuture(List.of()),
+                trial,
                 new DeadLetters.Settings(Duration.ofDays(30), 50, Privacy.NONE),
-                clock)) {
+                clock);
+    }
+
+    @Test
+    void a_bulk_redrive_continues_while_messages_are_handled_and_stops_when_none_is() throws Exception {
+        try (var letters = sixDeadLetters(unused -> CompletableFuture.completedFuture(List.of()))) {
             UUID id = letters.redrive(Filter.PARKED, false, "operator").id();
             for (int handled : List.of(1, 2, 3, 4, 5)) {
                 await().until(() -> letters.findRedrive(id).sent() == (handled == 1 ? 1 : 6));
@@ -54,6 +61,30 @@ class SlowRedriveIT {
 
             await().untilAsserted(() -> assertThat(letters.findRedrive(id).outcome())
                     .contains("1 messages were neither handled nor parked"));
+        }
+    }
+
+    @Test
+    void a_bulk_redrive_continues_one_at_a_time_if_the_forecast_of_several_times_out() throws Exception {
+        var timingOut = new CompletableFuture<List<String>>() {
+            @Override
+            public List<String> get(long timeout, TimeUnit unit) throws TimeoutException {
+                throw new TimeoutException();
+            }
+        };
+        try (var letters =
+                sixDeadLetters(tried -> tried.size() > 1 ? timingOut : CompletableFuture.completedFuture(List.of()))) {
+            UUID id = letters.redrive(Filter.PARKED, false, "operator").id();
+            await().until(() -> letters.findRedrive(id).sent() == 1);
+            tables.run("update dead_letters set status = 'PARKED'");
+
+            await().until(() -> {
+                tables.run(
+                        "insert into inbox select id, now() from dead_letters where status = 'REDRIVEN' on conflict do nothing");
+                return letters.findRedrive(id).status() != Redrive.Status.RUNNING;
+            });
+
+            assertThat(letters.findRedrive(id).handled()).isEqualTo(5);
         }
     }
 }
