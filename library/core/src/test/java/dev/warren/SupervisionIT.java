@@ -181,6 +181,25 @@ class SupervisionIT {
         await().untilAsserted(() -> assertThat(threads(group)).allMatch(it -> it.matches(SHARED_THREADS)));
     }
 
+    @Test
+    void a_start_that_fails_while_its_parts_are_created_leaves_no_thread() {
+        var meters = new SimpleMeterRegistry();
+        // This meter is registered after the handlers have been created.
+        meters.config().onMeterAdded(meter -> {
+            if (meter.getId().getName().equals("warren.recovery.gap")) {
+                throw new IllegalArgumentException("the registry refused a meter");
+            }
+        });
+        var service = workshop.service().meterRegistry(meters).on(Note.class, (note, it) -> {});
+        var group = new ThreadGroup("service");
+        var start = new FutureTask<Warren>(service::start);
+
+        Thread.ofPlatform().group(group).start(start);
+
+        assertThatThrownBy(start::get).hasMessageContaining("the registry refused a meter");
+        await().untilAsserted(() -> assertThat(threads(group)).allMatch(it -> it.matches(SHARED_THREADS)));
+    }
+
     private static List<String> threads(ThreadGroup group) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(it -> group.equals(it.getThreadGroup()))
