@@ -2,6 +2,8 @@ package dev.warren.system.documents;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,8 +14,7 @@ public final class CommandsPage {
     private static final String PREAMBLE = """
             # Commands
 
-            Use this page to look up the commands of `./warren` and their options. Run the commands in the
-            project's root directory. To read the same help in a terminal:
+            Run these commands in the project's root directory. To read the same help in a terminal:
 
             ```sh
             ./warren help        # lists all commands
@@ -25,41 +26,59 @@ public final class CommandsPage {
             This page is generated from the help texts by `./warren documents`.
             """;
 
+    private final StringBuilder page = new StringBuilder(PREAMBLE);
+
+    /** The command under which each row of an option first appeared. */
+    private final Map<String, String> describedUnder = new HashMap<>();
+
     private CommandsPage() {}
 
     public static String text(CommandSpec warren) {
-        var page = new StringBuilder(PREAMBLE);
-        below(warren, page);
-        return page.toString();
+        var commands = new CommandsPage();
+        commands.below(warren);
+        return commands.page.toString();
     }
 
-    private static void below(CommandSpec parent, StringBuilder page) {
+    private void below(CommandSpec parent) {
         parent.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .filter(it -> !it.helpCommand())
                 .sorted(Comparator.comparing(CommandSpec::name))
                 .forEach(command -> {
-                    describe(command, page);
-                    below(command, page);
+                    describe(command);
+                    below(command);
                 });
     }
 
-    private static void describe(CommandSpec command, StringBuilder page) {
+    private void describe(CommandSpec command) {
         page.append("\n## %s\n\n%s\n"
                 .formatted(
                         command.qualifiedName(),
                         String.join(" ", command.usageMessage().description())));
         var rows = new ArrayList<String>();
         command.positionalParameters().forEach(it -> rows.add(row(it.paramLabel(), it)));
-        command.options().stream()
-                .filter(it -> !it.usageHelp() && !it.hidden())
-                .forEach(it ->
-                        rows.add(row(it.longestName() + (it.arity().max() == 0 ? "" : " " + it.paramLabel()), it)));
+        var shared = new ArrayList<String>();
+        for (var option : command.options()) {
+            if (option.usageHelp() || option.hidden()) {
+                continue;
+            }
+            String row =
+                    row(option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel()), option);
+            String earlier = describedUnder.putIfAbsent(row, command.qualifiedName("-"));
+            if (earlier == null) {
+                rows.add(row);
+            } else {
+                shared.add("[`%s`](#%s)".formatted(option.longestName(), earlier));
+            }
+        }
         command.usageMessage()
                 .exitCodeList()
                 .forEach((code, meaning) -> rows.add("| exit code %s | %s |\n".formatted(code, meaning)));
         if (!rows.isEmpty()) {
             page.append("\n| Argument | Description |\n|---|---|\n").append(String.join("", rows));
+        }
+        if (!shared.isEmpty()) {
+            page.append("\nShared options: %s\n".formatted(String.join(", ", shared)));
         }
     }
 

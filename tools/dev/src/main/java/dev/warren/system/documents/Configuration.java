@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** The page of the shop's settings. Its base lists those that no record describes. */
 final class Configuration {
 
-    static final String HEADER = "| Setting | Variable | Type | Default | Description |\n|---|---|---|---|---|\n";
+    static final String HEADER = "| Setting | Type | Default | Description |\n|---|---|---|---|\n";
 
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -94,13 +94,8 @@ final class Configuration {
     }
 
     static String row(String name, String type, String usual, String meaning) {
-        return "| `%s` | `%s` | %s | %s | %s |\n"
-                .formatted(
-                        name,
-                        name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"),
-                        typeName(type),
-                        usual.isEmpty() ? "" : "`" + usual + "`",
-                        meaning);
+        return "| `%s` | %s | %s | %s |\n"
+                .formatted(name, typeName(type), usual.isEmpty() ? "" : "`" + usual + "`", meaning);
     }
 
     static String typeName(String type) {

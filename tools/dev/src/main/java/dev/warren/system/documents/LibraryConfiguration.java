@@ -28,8 +28,7 @@ final class LibraryConfiguration {
                 .replace("<!-- starter properties -->\n", starterProperties(project)));
         for (var type : Messaging.SETTINGS) {
             var group = type.getAnnotation(Setting.Group.class);
-            page.append("\n### %s\n\n%s\n\n".formatted(group.name(), group.meaning()))
-                    .append(Configuration.HEADER);
+            page.append("\n### %s\n\n".formatted(group.name())).append(Configuration.HEADER);
             for (var it : Settings.of(type)) {
                 page.append(Configuration.row(it.name(), it.type().getTypeName(), defaultOf(it), it.meaning()));
             }
