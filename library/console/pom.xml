@@ -21,11 +21,6 @@
             <groupId>dev.warren</groupId>
             <artifactId>warren-messaging</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.jetbrains</groupId>
-            <artifactId>annotations</artifactId>
-            <scope>provided</scope>
-        </dependency>
 
         <!-- The Micronaut adapter is active only in an application that has the starter. The Spring Boot starter has its own adapter. -->
         <dependency>

@@ -88,8 +88,11 @@ final class Api {
         try {
             return Json.response(200, route.answer().to(call));
         } catch (RefusedException e) {
-            var refusal = DeadLetterRefusal.of(e);
-            throw new Problem(refusal.status(), refusal.code(), Failures.inWords(e));
+            throw switch (e.reason()) {
+                case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE -> Problem.notFound(Failures.inWords(e));
+                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, REDRIVE_RUNNING ->
+                    new Problem(409, e.reason().name(), Failures.inWords(e));
+            };
         } catch (SQLException e) {
             log.warn("The console's call {} failed: {}", name, Failures.reason(e));
             throw new Problem(503, "DATABASE_UNAVAILABLE", "The database call failed: " + Failures.reason(e));

@@ -1,6 +1,5 @@
 package dev.warren.edge.deadletters;
 
-import dev.warren.console.DeadLetterRefusal;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
@@ -213,9 +212,13 @@ class DeadLettersController {
         }
 
         private static ProblemException problem(RefusedException refused) {
-            var refusal = DeadLetterRefusal.of(refused);
-            return new ProblemException(
-                    HttpStatus.valueOf(refusal.status()), refusal.code(), String.valueOf(refused.getMessage()));
+            String said = String.valueOf(refused.getMessage());
+            return switch (refused.reason()) {
+                case NO_SUCH_DEAD_LETTER, NO_SUCH_REDRIVE ->
+                    new ProblemException(HttpStatus.NOT_FOUND, "NOT_FOUND", said);
+                case NOT_PARKED, CHANGED_MEANWHILE, OLDER_THAN_INBOX, INCOMPLETE, ALIKE, REDRIVE_RUNNING ->
+                    new ProblemException(HttpStatus.CONFLICT, refused.reason().name(), said);
+            };
         }
     }
 }
