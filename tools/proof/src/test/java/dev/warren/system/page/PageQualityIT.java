@@ -96,7 +96,7 @@ class PageQualityIT {
             try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, Duration.ZERO)) {
                 visit.sees(Pattern.compile("The dots show 1 order in \\d+"));
                 visit.sees("events", Pattern.compile("the events of 1 order in \\d+"));
-                visit.page().waitForFunction("document.querySelector('#dots circle')");
+                assertThat(visit.page().locator("#dots circle").first()).isAttached();
                 int accepted = orders.stop().size();
                 visit.button("Pause animation").click();
 
