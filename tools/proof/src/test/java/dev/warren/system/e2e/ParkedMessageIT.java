@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.local.Await;
 import dev.warren.system.check.Invariant;
 import dev.warren.system.check.Traffic.Poison;
 import dev.warren.system.load.Edge;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class ParkedMessageIT {
 
-    private static final Duration SOON = Await.LIMIT;
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @Test
     void a_parked_message_is_a_violation_until_it_is_known_to_be_poison(Rig rig) throws Exception {
