@@ -64,14 +64,18 @@
         <!-- How the classes of its unit tests and of its integration tests run: at once, or one after the other (same_thread). -->
         <test.units>same_thread</test.units>
         <test.classes>concurrent</test.classes>
-        <!-- How many of the latter at a time, those included that wait for one another. -->
-        <test.threads>4</test.threads>
+        <!-- How many of the latter at a time, those included that wait for one another or for the limit of ./warren test. -->
+        <test.threads>6</test.threads>
         <!-- Of each JVM that runs tests. A growing code cache or metaspace would trigger full garbage collections. -->
         <test.memory>-Xmx${test.heap} -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages}</test.memory>
         <!-- ./warren test asks for huge pages where Linux provides them. -->
         <test.pages />
+        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
+        <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=dev.warren.local.* -Dwarren.test.awaitility-defaults=true -Dwarren.test.drop-databases=true</test.extensions>
         <!-- Further flags for each JVM that runs tests. -->
         <test.flags />
+        <!-- A commit: the formatter checks only the files that differ from it. -->
+        <format.since>NONE</format.since>
         <!-- On the module path; each library has its own. -->
         <module.name>dev.warren.program</module.name>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -606,14 +610,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>${test.memory} ${test.place} ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
-                        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
-                        <systemPropertyVariables>
-                            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.*</junit.jupiter.extensions.autodetection.include>
-                            <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
-                            <warren.test.drop-databases>true</warren.test.drop-databases>
-                        </systemPropertyVariables>
+                        <argLine>${test.memory} ${test.place} ${test.extensions} ${test.compiler} -XX:+EnableDynamicAgentLoading ${test.flags}</argLine>
                         <properties>
                             <configurationParameters>
                                 junit.jupiter.execution.parallel.enabled = true
@@ -634,14 +631,7 @@
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                         <!-- On a slow machine it takes a while to stop and delete what the tests have started. -->
                         <forkedProcessExitTimeoutInSeconds>180</forkedProcessExitTimeoutInSeconds>
-                        <argLine>${test.memory} ${test.place} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.flags}</argLine>
-                        <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
-                        <systemPropertyVariables>
-                            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-                            <junit.jupiter.extensions.autodetection.include>dev.warren.local.*</junit.jupiter.extensions.autodetection.include>
-                            <warren.test.awaitility-defaults>true</warren.test.awaitility-defaults>
-                            <warren.test.drop-databases>true</warren.test.drop-databases>
-                        </systemPropertyVariables>
+                        <argLine>${test.memory} ${test.place} ${test.extensions} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.flags}</argLine>
                         <properties>
                             <!-- Integration tests mostly wait: classes share the time, the tests of a class take turns. Long ones come first, by @Order. -->
                             <configurationParameters>
@@ -684,6 +674,10 @@
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.9.0</version>
+                    <dependencies>
+                        <!-- The jar plugin's version, which saves a download of 7 MB. -->
+                        <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-archiver</artifactId><version>4.10.4</version></dependency>
+                    </dependencies>
                 </plugin>
                 <!-- A service is a thin jar beside lib/: quick to copy, to layer and to share between processes. -->
                 <plugin>
@@ -740,11 +734,12 @@
                 <module>notification-service</module>
                 <module>tools/dev</module>
                 <module>tools/proof</module>
+                <module>tools/test-queue</module>
             </modules>
         </profile>
         <profile>
-            <!-- ./mvnw install -Dlibrary. Tests and checks are unbound, because Maven downloads the dependencies of skipped ones. -->
-            <id>library</id>
+            <!-- For ./warren up and ./mvnw install -Dlibrary. Tests are unbound, because Maven downloads the dependencies of skipped ones. -->
+            <id>without-tests</id>
             <activation>
                 <property>
                     <name>library</name>
@@ -807,9 +802,17 @@
                             <executions>
                                 <execution>
                                     <!-- Main code: nulls where its package is @NullMarked, and what is named here; all that Error Prone knows takes the build half as long again. -->
-                                    <id>default-compile</id>
+                                    <!-- A compilation of its own, so that classes that ./warren up has built cannot hide it. The goal compile would replace the module's artifact. -->
+                                    <id>error-prone</id>
+                                    <phase>process-test-sources</phase>
+                                    <goals>
+                                        <goal>testCompile</goal>
+                                    </goals>
                                     <configuration>
-                                        <annotationProcessorPaths combine.children="append">
+                                        <compileSourceRoots>${project.build.sourceDirectory},${project.basedir}/src/main/deprecated</compileSourceRoots>
+                                        <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
+                                        <proc>none</proc>
+                                        <annotationProcessorPaths combine.self="override">
                                             <path>
                                                 <groupId>com.google.errorprone</groupId>
                                                 <artifactId>error_prone_core</artifactId>
@@ -821,7 +824,7 @@
                                                 <version>${nullaway.version}</version>
                                             </path>
                                         </annotationProcessorPaths>
-                                        <compilerArgs combine.children="append">
+                                        <compilerArgs combine.self="override">
                                             <arg>-XDcompilePolicy=simple</arg>
                                             <arg>--should-stop=ifError=FLOW</arg>
                                             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -839,6 +842,7 @@
                         <artifactId>spotless-maven-plugin</artifactId>
                         <version>2.46.1</version>
                         <configuration>
+                            <ratchetFrom>${format.since}</ratchetFrom>
                             <java>
                                 <palantirJavaFormat>
                                     <version>2.103.0</version>
@@ -850,7 +854,6 @@
                         </configuration>
                         <executions>
                             <execution>
-                                <phase>process-sources</phase>
                                 <goals>
                                     <goal>check</goal>
                                 </goals>
@@ -861,33 +864,6 @@
             </build>
         </profile>
         <profile>
-            <!-- For ./warren up, until the first regular build. Only ./warren documents and the tests read the OpenAPI parts. -->
-            <id>without-openapi</id>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <artifactId>maven-compiler-plugin</artifactId>
-                            <executions>
-                                <execution>
-                                    <id>default-compile</id>
-                                    <configuration>
-                                        <compileSourceRoots>
-                                            <root>${project.build.sourceDirectory}</root>
-                                            <root>${maven.multiModuleProjectDirectory}/.mvn/without-openapi</root>
-                                        </compileSourceRoots>
-                                        <compilerArgs combine.children="append">
-                                            <arg>-Amicronaut.openapi.enabled=false</arg>
-                                        </compilerArgs>
-                                    </configuration>
-                                </execution>
-                            </executions>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
-            </build>
-        </profile>
-        <profile>
             <!-- The compiler plugin notices a changed dependency only in the build that changes it, and no plugin notices a changed POM or a deleted resource. -->
             <id>discard-outdated-classes</id>
             <activation>
@@ -895,7 +871,7 @@
                     <name>!library</name>
                 </property>
                 <file>
-                    <exists>${basedir}/src</exists>
+                    <exists>${basedir}/target/maven-status</exists>
                 </file>
             </activation>
             <build>
@@ -917,7 +893,7 @@
                             </execution>
                             <execution>
                                 <id>discard-outdated-test-classes</id>
-                                <phase>generate-test-resources</phase>
+                                <phase>generate-test-sources</phase>
                                 <goals>
                                     <goal>run</goal>
                                 </goals>
@@ -950,33 +926,15 @@
             </properties>
         </profile>
         <profile>
-            <!-- For ./warren test: other modules get this module's jar even if the JVM of its unit tests crashes. -->
-            <id>tests-after-package</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>default-test</id>
-                                <phase>pre-integration-test</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <!-- What ./warren test runs. -->
             <id>quick</id>
             <properties>
                 <excludedGroups>slow</excludedGroups>
                 <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1</test.flags>
-                <test.threads>8</test.threads>
             </properties>
         </profile>
         <profile>
-            <!-- ./warren test starts this second broker for a full run. The main integration tests run on it, too. -->
+            <!-- ./warren test starts this second broker for a full run. The tests that depend on the broker's version run on it, too. -->
             <id>oldest-broker</id>
             <activation>
                 <property>
@@ -995,6 +953,7 @@
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
+                                    <groups>broker-version</groups>
                                     <excludedGroups>slow</excludedGroups>
                                     <reportNameSuffix>oldest-broker</reportNameSuffix>
                                     <summaryFile>${project.build.directory}/failsafe-reports/oldest-broker-summary.xml</summaryFile>

@@ -8,13 +8,15 @@
 
     <macrodef name="discard-if-outdated">
         <attribute name="output" />
+        <attribute name="execution" />
         <attribute name="scope" />
         <attribute name="classpath" />
         <element name="own-classes" optional="true" />
         <sequential>
+            <local name="outdated" />
             <condition property="outdated">
                 <not>
-                    <uptodate targetfile="@{output}.checked">
+                    <uptodate targetfile="${project.build.directory}/maven-status/maven-compiler-plugin/@{execution}/createdFiles.lst">
                         <srcresources>
                             <fileset dir="${here}/.." includes="pom.xml,.mvn/openapi.properties" />
                             <fileset dir="${basedir}" includes="pom.xml" />
@@ -31,16 +33,16 @@
                 </not>
             </condition>
             <delete dir="@{output}" if:set="outdated" />
-            <touch file="@{output}.checked" mkdirs="true" />
         </sequential>
     </macrodef>
 
     <target name="main">
-        <discard-if-outdated output="${project.build.outputDirectory}" scope="main" classpath="maven.compile.classpath" />
+        <discard-if-outdated output="${project.build.outputDirectory}" execution="compile/default-compile" scope="main" classpath="maven.compile.classpath" />
     </target>
 
     <target name="test">
-        <discard-if-outdated output="${project.build.testOutputDirectory}" scope="test" classpath="maven.test.classpath">
+        <discard-if-outdated output="${project.build.directory}/checked-classes" execution="testCompile/error-prone" scope="main" classpath="maven.compile.classpath" />
+        <discard-if-outdated output="${project.build.testOutputDirectory}" execution="testCompile/default-testCompile" scope="test" classpath="maven.test.classpath">
             <own-classes>
                 <fileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false" />
             </own-classes>

@@ -14,8 +14,6 @@
 
     <properties>
         <module.name>dev.warren.messaging</module.name>
-        <!-- No other module can run beside this one, and many of its tests wait for a timeout. -->
-        <test.threads>6</test.threads>
     </properties>
 
     <dependencies>

@@ -55,6 +55,11 @@ class SelectedTestsIT {
                 Files.readString(Path.of("../../pom.xml"))
                         .replaceAll("<module>.*</module>", "")
                         .replaceFirst("<modules>", "$0<module>base</module><module>app</module>"));
+        // Last, so that it is newer than the POM, and is not built again.
+        Files.copy(
+                Path.of("../test-queue/target/test-queue.jar"),
+                Files.createDirectories(project.resolve("tools/test-queue/target"))
+                        .resolve("test-queue.jar"));
         write("base/pom.xml", POM.formatted("base", ""));
         write("app/pom.xml", POM.formatted("app", """
                 <dependency><groupId>dev.warren</groupId><artifactId>base</artifactId><version>${project.version}</version></dependency>"""));
@@ -72,6 +77,9 @@ class SelectedTestsIT {
     void only_what_has_changed_is_built_even_if_an_earlier_run_has_built_the_change() throws IOException {
         assertThat(run(0, "AppTest")).contains("1 passed, 0 failed").doesNotContain("BaseTest");
         assertThat(project.resolve("base/target/test-classes")).doesNotExist();
+        assertThat(project.resolve(".warren/test-times.tsv"))
+                .content()
+                .contains("\tmodule\tapp\n", "\tclass\tapp\tAppTest\n");
 
         assertThat(run(1, "AppTest#misspelled")).contains("NO_TESTS_RAN");
         assertThat(project.resolve(".warren/test.log")).content().doesNotContain("Compiling", "Building jar");
@@ -86,7 +94,12 @@ class SelectedTestsIT {
 
     @Test
     void neither_a_failure_nor_a_crash_hides_the_results_of_a_dependent_module() throws IOException {
-        writeTest("base", "BaseTest", "fail(\"1 < 2\");");
+        // It ends only after the test of "app", which therefore must not wait for it.
+        writeTest("base", "BaseTest", """
+                assertTimeoutPreemptively(java.time.Duration.ofMinutes(2), () -> {
+                    while (!new java.io.File("../app/target/surefire-reports/AppTest.txt").exists()) Thread.sleep(100);
+                });
+                fail("1 < 2");""");
         assertThat(run(1, "*Test"))
                 .contains("TEST-BaseTest.xml\n  check: 1 < 2\n1 passed, 1 failed")
                 .containsPattern("ok .* AppTest");
@@ -95,6 +108,19 @@ class SelectedTestsIT {
         assertThat(run(1, "*Test", "-q"))
                 .contains("Crashed tests")
                 .containsPattern("1 passed, 0 failed.*\nFAILED: .*maven-surefire-plugin.* on project base");
+    }
+
+    @Test
+    void a_null_error_fails_every_run_although_an_earlier_build_has_compiled_the_class() throws IOException {
+        write("base/pom.xml", POM.formatted("base", """
+                <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>"""));
+        write(
+                "base/src/main/java/Name.java",
+                "@org.jspecify.annotations.NullMarked class Name { String get() { return null; } }");
+        run(0, "AppTest");
+
+        assertThat(run(1, "BaseTest")).contains("[NullAway]");
+        assertThat(run(1, "BaseTest")).contains("[NullAway]");
     }
 
     @Test
@@ -117,7 +143,7 @@ class SelectedTestsIT {
     }
 
     private String run(int exitCode, String name, String... options) {
-        var words = new ArrayList<>(List.of(project.resolve("warren").toString(), "test", name, "-P!format"));
+        var words = new ArrayList<>(List.of(project.resolve("warren").toString(), "test", name));
         words.addAll(List.of(options));
         var outcome = new Command(words, Map.of()).run();
         String output = String.join("\n", outcome.lines());
