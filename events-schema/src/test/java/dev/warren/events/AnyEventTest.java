@@ -21,9 +21,11 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
+@Tag("slow")
 class AnyEventTest {
 
     /** An event, and a version to say it in. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.BrokenDocuments.BrokenDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cannot say, and only the record refuses: a total that is not the sum of its items, a second currency within one
  * order, and an integer spelt with a decimal point ({@code 3.0} is an integer to JSON Schema).
  */
+@Tag("slow")
 class BrokenDocumentsTest {
 
     /** Escaped, because UTF-8 has no bytes for a lone surrogate but JSON has an escape. */

@@ -19,9 +19,11 @@ import dev.warren.simulation.Sales.Withdrawn;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants dead ends and bugs in long loops, each with a correct saga that must be accepted. */
+@Tag("slow")
 class EndingBugsTest {
 
     private static final SagaDefinition<Sale> PAID =

@@ -32,9 +32,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the reduced search with one that visits every state. {@code -Dwarren.long=true} tries every small saga. */
+@Tag("slow")
 class ReductionTest {
 
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");

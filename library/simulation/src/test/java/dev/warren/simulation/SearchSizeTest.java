@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The verifier answers within its budget, or says what it has covered. */
+@Tag("slow")
 class SearchSizeTest {
 
     private static final SagaDefinition<Sale> THREE_CALLS = sale().parallel(p -> p.step(

@@ -29,9 +29,11 @@ import dev.warren.simulation.Sales.Signed;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants bugs where updates and retries meet other constructs, each with a correct saga that must be accepted. */
+@Tag("slow")
 class UpdateBugsTest {
 
     private static Sale reprice(Sale sale, Repriced change) {

@@ -30,9 +30,11 @@ import dev.warren.simulation.Reaction;
 import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks one order in every order of its messages, against models of user-service and payment-service. */
+@Tag("slow")
 class OrderSagaVerificationTest {
 
     /** Each may arrive once, at any time. Add a new command of the order here. */

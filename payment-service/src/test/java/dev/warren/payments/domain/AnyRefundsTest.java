@@ -23,9 +23,11 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wishes, a cancellation, and what the provider makes of them, with its answers late, twice and in any order. */
+@Tag("slow")
 class AnyRefundsTest {
     private final PaymentDecider decider = new PaymentDecider(Fixtures.TERMS);
     private final Map<String, Refund> atProvider = new LinkedHashMap<>();

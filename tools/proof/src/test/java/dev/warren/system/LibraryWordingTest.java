@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users of the published modules have neither this repository nor the shop, so no remedy may depend on them. */
+@Tag("slow")
 class LibraryWordingTest {
     private static final Path PROJECT = Path.of("../..");
 

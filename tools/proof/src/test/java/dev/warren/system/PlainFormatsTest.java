@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Numbers in texts are the same everywhere: {@code %s} takes them as they are, {@code %d} and its like ask for the machine's language. */
+@Tag("slow")
 class PlainFormatsTest {
 
     private static final String LITERAL = "(?:\"\"\"(?s:.*?)\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*\"|\\s*\\+\\s*)+";

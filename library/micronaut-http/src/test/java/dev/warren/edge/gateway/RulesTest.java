@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
         name = "warren.gateway.routes",
         value = "path=/files/ to=storage strip=true max-upload=1GB, path=/notes to=storage max-upload=1mb,"
                 + " host=shop.example.com header=X-Beta:yes to=storage, path=/rare to=storage per-second=1")
+@Tag("slow")
 class RulesTest {
 
     private static final byte[] MEGABYTE = new byte[1 << 20];

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Property(
         name = "warren.gateway.routes",
         value = "path=/uploads to=uploads max-upload=1MB, path=/rationed to=rationed per-second=1")
+@Tag("slow")
 class UpstreamConnectionsTest {
 
     private static final AtomicInteger SERVICES = new AtomicInteger();

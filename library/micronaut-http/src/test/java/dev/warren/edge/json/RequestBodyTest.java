@@ -12,6 +12,7 @@ import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a caller may send, and what it is told about everything else. */
 @MicronautTest(transactional = false)
+@Tag("slow")
 class RequestBodyTest {
 
     private static final String ITEMS = "'items':[{'sku':'a','quantity':1}],'fragile':false";

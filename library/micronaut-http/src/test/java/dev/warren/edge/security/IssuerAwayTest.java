@@ -11,12 +11,14 @@ import io.micronaut.test.support.TestPropertyProvider;
 import jakarta.inject.Inject;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What callers and operators see of an issuer that is not there when the service starts, and later goes away again. */
 @MicronautTest(transactional = false)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class IssuerAwayTest implements TestPropertyProvider {
 
     private final ECKey current = TestIssuer.newKey("current");

@@ -8,6 +8,7 @@ import dev.warren.spring.clinic.Clinic.Owner;
 import dev.warren.spring.clinic.Clinic.OwnerRegistered;
 import dev.warren.spring.contracts.Billing.InvoiceSent;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,6 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
 @DataJpaTest(showSql = false)
 @Import(Clinic.Reception.class)
 @Isolated
+@Tag("slow")
 class JpaSliceTest {
 
     @Autowired

@@ -9,6 +9,7 @@ import dev.warren.spring.WarrenTester;
 import dev.warren.spring.clinic.Clinic.VisitBooked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.mockito.Mockito;
@@ -19,6 +20,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 @WebMvcTest
 @Isolated
+@Tag("slow")
 class WebSliceTest {
 
     /** The second repetition shows that the recording is cleared. */

@@ -38,12 +38,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Stripe's own library, over HTTP, against the stand-in. */
+@Tag("slow")
 class StripeProviderTest extends ProviderContract {
     private volatile Instant now = Fixtures.START;
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.local.TestSeed;
 import dev.warren.system.simulation.Life.Seeds;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The checker can fail: whatever mistake is made, some invariant tells. */
 @ExtendWith(Silence.class)
+@Tag("slow")
 class MutantsTest {
 
     /** Most mistakes show in the first few; one that takes a crash at the right moment in one of some fifty. */

@@ -2,18 +2,20 @@ package dev.warren.system.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(Silence.class)
+@Tag("slow")
 class SmallScopeTest {
 
     @Test
     void no_way_of_one_order_breaks_anything() {
-        var outcome = explore(1, 0, 0, SampleSize.REDUCED ? 400 : 10_000);
-        assertThat(outcome.complete()).isEqualTo(!SampleSize.REDUCED);
+        var outcome = explore(1, 0, 0, 10_000);
+        assertThat(outcome.complete()).isTrue();
         assertThat(outcome.violations()).isEmpty();
     }
 

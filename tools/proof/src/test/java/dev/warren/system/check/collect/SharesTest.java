@@ -21,11 +21,13 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is checked share by share is checked as sharply as what is held as a whole. */
+@Tag("slow")
 class SharesTest {
 
     /** Clients and mail server keep books of their own, which are not there for a system that just runs. */
