@@ -60,7 +60,9 @@ class ReleasedBrokerIT {
         "FORMAT_6, true",
         "FORMAT_6, false",
         "FORMAT_8, true",
-        "FORMAT_8, false"
+        "FORMAT_8, false",
+        "FORMAT_10, true",
+        "FORMAT_10, false"
     })
     void both_releases_run_together_before_and_after_the_policies_are_replaced(
             ReleasedLibrary release, boolean imported) throws Exception {

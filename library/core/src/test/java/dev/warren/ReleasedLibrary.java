@@ -19,7 +19,8 @@ enum ReleasedLibrary {
     FORMAT_2(2),
     FORMAT_5(5),
     FORMAT_6(6),
-    FORMAT_8(8);
+    FORMAT_8(8),
+    FORMAT_10(10);
 
     private final Path folder;
 
