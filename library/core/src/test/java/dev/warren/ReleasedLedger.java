@@ -70,9 +70,9 @@ final class ReleasedLedger {
             database.setJdbcUrl(arguments[0]);
             database.setUsername(arguments[1]);
             database.setPassword(arguments[2]);
-            try (var warren = ledger(database, arguments[3], arguments[4])
-                    .startupTimeout(Duration.ofMinutes(2))
-                    .start()) {
+            var ledger = ledger(database, arguments[3], arguments[4]).startupTimeout(Duration.ofMinutes(2));
+            Files.createFile(Path.of(arguments[5] + ".starting"));
+            try (var warren = ledger.start()) {
                 warren.awaitBroker(Duration.ofMinutes(2));
                 Files.createFile(Path.of(arguments[5]));
                 System.in.readAllBytes();

@@ -19,10 +19,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rolls out a release on this library beside the released one, and rolls it back, while events are published. */
+/** Rolls out a release on this library beside a released one, and rolls it back, while events are published. */
 @Tag("slow")
 class RollingReleaseIT {
 
@@ -31,7 +32,7 @@ class RollingReleaseIT {
     record Corrected(String account, int number) {}
 
     private static final int ACCOUNTS = 4;
-    private static final int MOST_UNHANDLED = 40;
+    private static final int BATCH = 12;
 
     private final TestDatabase tables = TestDatabase.fresh();
 
@@ -40,6 +41,7 @@ class RollingReleaseIT {
 
     private final String broker = workshop.vhost.amqpUri().toString();
     private final List<Process> processes = new ArrayList<>();
+    private final AtomicInteger requested = new AtomicInteger();
     private final AtomicInteger published = new AtomicInteger();
     private final AtomicInteger booked = new AtomicInteger();
     private volatile boolean usesNewType;
@@ -54,33 +56,36 @@ class RollingReleaseIT {
         processes.forEach(Process::destroyForcibly);
     }
 
-    @Test
-    void nothing_is_lost_or_reordered_and_no_gap_is_reported() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"FORMAT_8", "FORMAT_10"})
+    void nothing_is_lost_or_reordered_and_no_gap_is_reported(ReleasedLibrary release) throws Exception {
         workshop.execute(
                 "create table lines (account text, number int, release text, position serial); create table filed (id text, key text)");
         Warren bank = workshop.start(
                 workshop.service().set("messaging.schema", "bank").publishes(Booked.class, Corrected.class));
-        startReleased("old");
+        startReleased(release, "old", 0);
         try (var timer = Executors.newSingleThreadScheduledExecutor()) {
             Future<?> load = timer.scheduleWithFixedDelay(() -> publish(bank), 0, 100, TimeUnit.MILLISECONDS);
-            awaitWorkOf("old");
+            awaitWorkOf("old", BATCH);
+            send(BATCH);
             Warren current = workshop.start(ReleasedLedger.ledger(workshop.database, broker, "new")
                     .meterRegistry(new SimpleMeterRegistry())
                     .on(
                             Corrected.class,
                             (it, transaction) -> ReleasedLedger.book(transaction, it.account(), it.number(), "new")));
             usesNewType = true;
-            awaitWorkOf("new");
+            awaitWorkOf("new", 3 * BATCH);
+            send(BATCH);
             processes.getLast().getOutputStream().close();
             await().until(() -> !processes.getLast().isAlive());
-            awaitWorkOf("new");
-            startReleased("rolled back");
-            awaitWorkOf("rolled back");
+            awaitWorkOf("new", BATCH);
+            startReleased(release, "rolled back", 2 * BATCH);
+            awaitWorkOf("rolled back", 4 * BATCH);
             usesNewType = false;
-            int rounds = published.get() / ACCOUNTS + 1;
-            await().until(() -> count("lines where number < " + rounds) == rounds * ACCOUNTS);
+            await().until(() -> count("lines") == requested.get());
+            send(BATCH);
             current.close();
-            awaitWorkOf("rolled back");
+            awaitWorkOf("rolled back", BATCH);
             assertThat(load).isNotDone();
         }
 
@@ -100,7 +105,7 @@ class RollingReleaseIT {
         int number = published.get() / ACCOUNTS;
         boolean isNew = usesNewType && number % 3 == 0;
         try {
-            if (published.get() - count("lines") < MOST_UNHANDLED) {
+            if (published.get() < requested.get()) {
                 bank.transact(it -> {
                     bank.publish(it, isNew ? new Corrected(account, number) : new Booked(account, number));
                     return true;
@@ -113,10 +118,14 @@ class RollingReleaseIT {
         }
     }
 
-    private void startReleased(String name) throws Exception {
+    /** Returns at once, so that the next step happens while the timer publishes the events. */
+    private void send(int events) {
+        requested.addAndGet(events);
+    }
+
+    private void startReleased(ReleasedLibrary release, String name, int eventsMeanwhile) throws Exception {
         Path ready = folder.resolve(name);
-        processes.add(ReleasedLibrary.FORMAT_8
-                .program(
+        processes.add(release.program(
                         ReleasedLedger.class,
                         tables.jdbcUrl(),
                         tables.owner(),
@@ -127,13 +136,22 @@ class RollingReleaseIT {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start());
+        await().until(() -> Files.exists(Path.of(ready + ".starting")));
+        send(eventsMeanwhile);
         await().until(() -> Files.exists(ready));
     }
 
-    private void awaitWorkOf(String release) throws SQLException {
+    private void awaitWorkOf(String release, int events) throws SQLException {
         String lines = "lines where release = '%s'".formatted(release);
         int before = count(lines);
-        await().until(() -> count(lines) >= before + 12);
+        send(events);
+        await().until(() -> {
+            // The broker decides which of two instances gets an event, so the share of one can fall short.
+            if (count("lines") == requested.get() && count(lines) < before + BATCH) {
+                send(BATCH);
+            }
+            return published.get() == requested.get() && count(lines) >= before + BATCH;
+        });
     }
 
     private int count(String rows) throws SQLException {
