@@ -8,14 +8,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.Command;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.WarmShop;
 import dev.warren.system.load.Edge;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,30 +41,77 @@ class ReleasedDataIT {
     private static final Map<String, String> KEEP_KEYS =
             Map.of("ORDERS_IDEMPOTENCY_RETENTION", "3650d", "USERS_IDEMPOTENCY_RETENTION", "3650d");
 
+    private static WarmShop shop;
+
     @RegisterExtension
     final ScratchProject project = new ScratchProject();
 
-    private final Edge orders = new Edge(URI.create("http://127.0.0.1:8080"));
+    private Edge orders;
 
-    static List<Path> formats() {
+    private static List<Path> formats() {
         Path released = Path.of("src/test/resources/released");
         return List.of(released.toFile().list()).stream()
-                .sorted()
+                .sorted(Comparator.comparingInt(Integer::parseInt))
                 .map(released::resolve)
                 .toList();
     }
 
+    static List<Path> formatsForUp() {
+        return Boolean.getBoolean("warren.long") ? formats() : List.of(formats().getLast());
+    }
+
+    static List<Path> olderFormats() {
+        return formats().subList(0, formats().size() - 1);
+    }
+
+    @AfterAll
+    static void close_the_shop() {
+        if (shop != null) {
+            shop.close();
+        }
+    }
+
     @ParameterizedTest
-    @MethodSource("formats")
+    @MethodSource("formatsForUp")
     void everything_stored_is_there_and_open_orders_are_confirmed(Path format) throws Exception {
-        JsonNode expected = JSON.readTree(format.resolve("expected.json").toFile());
+        unpack(format);
+
+        project.warren(KEEP_KEYS, "up");
+        orders = new Edge(URI.create("http://127.0.0.1:8080"));
+        JsonNode management = JSON.readTree(project.warren("status", "--json")).at("/broker/management");
+        var broker = new RabbitAdmin(
+                URI.create(management.get("url").asText()),
+                management.get("user").asText(),
+                management.get("password").asText());
+        restoreQueues(format, broker, "warren");
+
+        assertContinued(format);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderFormats")
+    void the_same_holds_for_an_older_format(Path format) throws Exception {
+        unpack(format);
+        if (shop == null) {
+            shop = new WarmShop();
+        }
+        String vhost = "format-" + format.getFileName();
+        try (AutoCloseable services = shop::stop) {
+            orders = shop.start(new Home(project.folder()), vhost, KEEP_KEYS);
+            restoreQueues(format, shop.broker(), vhost);
+
+            assertContinued(format);
+        }
+    }
+
+    private void unpack(Path format) {
         var unpacked = Command.of("tar", "-C", project.folder().toString(), "-xJf", format + "/dot-warren.tar.xz")
                 .run();
         assertThat(unpacked.succeeded()).as(unpacked.tail()).isTrue();
+    }
 
-        project.warren(KEEP_KEYS, "up");
-        restoreQueues(JSON.readTree(format.resolve("queues.json").toFile()));
-
+    private void assertContinued(Path format) throws Exception {
+        JsonNode expected = JSON.readTree(format.resolve("expected.json").toFile());
         assertThat(expected.get("wait for the provider, then end as CONFIRMED"))
                 .isNotEmpty()
                 .allSatisfy(id -> awaitConfirmed(id.asText()));
@@ -83,17 +134,13 @@ class ReleasedDataIT {
         }
     }
 
-    private void restoreQueues(JsonNode queues) throws Exception {
-        JsonNode management = JSON.readTree(project.warren("status", "--json")).at("/broker/management");
-        var broker = new RabbitAdmin(
-                URI.create(management.get("url").asText()),
-                management.get("user").asText(),
-                management.get("password").asText());
+    private static void restoreQueues(Path format, RabbitAdmin broker, String vhost) throws IOException {
+        JsonNode queues = JSON.readTree(format.resolve("queues.json").toFile());
         for (var queue : queues.properties()) {
             for (JsonNode stored : queue.getValue()) {
                 ObjectNode message = ((ObjectNode) stored).put("routing_key", queue.getKey());
                 message.withObject("/properties/headers").remove("x-delivery-count");
-                assertThat(broker.post("exchanges/warren/amq.default/publish", message)
+                assertThat(broker.post("exchanges/" + vhost + "/amq.default/publish", message)
                                 .path("routed")
                                 .asBoolean())
                         .as("routed to %s", queue.getKey())
