@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Creates the services' {@linkplain AotCache AOT caches} in a process that outlives {@code down}, because that takes
- * about half a minute. The next {@code up} waits for it.
+ * about half a minute. The next {@code up} waits for it. It gives up when {@code ./warren test} runs, which needs the
+ * processors.
  */
 public record CacheWriter(Home home) {
 
@@ -88,17 +90,54 @@ public record CacheWriter(Home home) {
         var unused = Await.until(LONGEST, () -> !isRunning());
     }
 
+    /** The script {@code warren} keeps its process id in this file during a test run. */
+    boolean testsAreRunning() {
+        try {
+            String pid = Files.readString(home.local().resolve("test.pid")).strip();
+            return RunningProcess.of(Long.parseLong(pid)).isPresent();
+        } catch (IOException | NumberFormatException noneWereStarted) {
+            return false;
+        }
+    }
+
     /** @param arguments for each service: the id of its process, its cache's folder, and its jar */
     public static void main(String[] arguments) {
-        Together.run(IntStream.range(0, arguments.length / 3).mapToObj(service -> () -> {
-            var cache = new AotCache(Path.of(arguments[3 * service + 1]), Path.of(arguments[3 * service + 2]));
-            RunningProcess.of(Long.parseLong(arguments[3 * service]))
-                    .filter(AotCache::isRecording)
-                    .filter(process -> !Await.until(LONGEST.dividedBy(2), () -> !process.isAlive()))
-                    .ifPresent(process -> process.stop(Duration.ZERO));
-            if (cache.hasRecording()) {
-                cache.create(ServicePart.jvmFlags());
-            }
-        }));
+        var recordings = new ArrayList<Recording>();
+        for (int i = 0; i < arguments.length; i += 3) {
+            recordings.add(new Recording(
+                    RunningProcess.of(Long.parseLong(arguments[i])).filter(AotCache::isRecording),
+                    new AotCache(Path.of(arguments[i + 1]), Path.of(arguments[i + 2]))));
+        }
+        new CacheWriter(Home.here()).writeAll(recordings);
     }
+
+    private void writeAll(List<Recording> recordings) {
+        var writing = CompletableFuture.runAsync(
+                () -> Together.run(recordings.stream().map(recording -> () -> write(recording))),
+                Thread::startVirtualThread);
+        while (!Await.until(Duration.ofMillis(500), writing::isDone)) {
+            if (testsAreRunning()) {
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+        if (testsAreRunning()) {
+            System.out.println(
+                    "Stopped writing the AOT caches, because ./warren test is running. The next ./warren up records again.");
+        } else {
+            writing.join();
+        }
+    }
+
+    private void write(Recording recording) {
+        recording.jvm().ifPresent(jvm -> {
+            var unused = Await.until(LONGEST.dividedBy(2), () -> !jvm.isAlive() || testsAreRunning());
+            jvm.stop(Duration.ZERO);
+        });
+        if (recording.cache().hasRecording() && !testsAreRunning()) {
+            recording.cache().create(ServicePart.jvmFlags());
+        }
+    }
+
+    /** @param jvm empty if it has already written the recording and exited */
+    private record Recording(Optional<RunningProcess> jvm, AotCache cache) {}
 }
