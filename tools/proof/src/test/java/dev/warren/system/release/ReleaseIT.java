@@ -29,7 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements. */
+/**
+ * Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements. The
+ * release reuses the classes of this build, and compiles its own only with {@code -Dwarren.long=true}.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class ReleaseIT {
@@ -281,7 +284,7 @@ class ReleaseIT {
     private static Command.Outcome run(String... words) {
         return new Command(
                         List.of(words),
-                        Map.of("GNUPGHOME", folder.resolve("keys").toString(), "MAVEN_GPG_PASSPHRASE", PASSPHRASE))
+                        Map.of("GNUPGHOME", folder.resolve("keys").toString(), "MAVEN_GPG_PASSPHRASE", PASSPHRASE, "WARREN_TEST_REUSE_CLASSES", Boolean.toString(!Boolean.getBoolean("warren.long"))))
                 .run();
     }
 }
