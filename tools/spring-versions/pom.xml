@@ -32,6 +32,11 @@
 
         <!-- The differential test runs on one version for each major version of Jackson, whose modules clear this. -->
         <tests.left-out>**/DifferentialTest*</tests.left-out>
+        <!-- The oldest and the newest version override these to run all tests. -->
+        <tests.included>**/OrdersTest.java,**/LinkageTest.java,**/DifferentialTest.java</tests.included>
+        <skipITs>true</skipITs>
+        <!-- The example's readiness group needs the probes, which Spring Boot 4 enables by default. -->
+        <tests.jvm>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages} -Dmanagement.endpoint.health.probes.enabled=true</tests.jvm>
 
         <example>${project.basedir}/../../../examples/spring-boot</example>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -131,61 +136,74 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.5.4</version>
                     <configuration>
-                        <argLine>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages}</argLine>
-                        <systemPropertyVariables>
-                            <boot.version>${boot.version}</boot.version>
-                            <!-- The example's readiness group needs the probes, which Spring Boot 4 enables by default. -->
-                            <management.endpoint.health.probes.enabled>true</management.endpoint.health.probes.enabled>
-                            <liquibase.analytics.enabled>false</liquibase.analytics.enabled>
-                        </systemPropertyVariables>
+                        <argLine>${tests.jvm} -Dboot.version=${boot.version}</argLine>
+                        <includes>
+                            <include>${tests.included}</include>
+                        </includes>
+                        <excludes>
+                            <exclude>${tests.left-out}</exclude>
+                        </excludes>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>default-test</id>
-                            <configuration>
-                                <excludes>
-                                    <exclude>**/BesideOtherStartersTest*</exclude>
-                                    <exclude>${tests.left-out}</exclude>
-                                </excludes>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>beside-other-starters</id>
-                            <goals>
-                                <goal>test</goal>
-                            </goals>
-                            <configuration>
-                                <includes>
-                                    <include>**/BesideOtherStartersTest.java</include>
-                                </includes>
-                                <additionalClasspathElements>${project.basedir}/../src/test/beside</additionalClasspathElements>
-                                <additionalClasspathDependencies>
-                                    <dependency>
-                                        <groupId>org.springframework.boot</groupId>
-                                        <artifactId>spring-boot-starter-amqp</artifactId>
-                                        <version>${boot.version}</version>
-                                    </dependency>
-                                    <dependency>
-                                        <groupId>org.springframework.boot</groupId>
-                                        <artifactId>${boot.rabbit}</artifactId>
-                                        <version>${boot.version}</version>
-                                    </dependency>
-                                    <dependency>
-                                        <groupId>org.springframework.boot</groupId>
-                                        <artifactId>${boot.flyway}</artifactId>
-                                        <version>${boot.version}</version>
-                                    </dependency>
-                                    <dependency>
-                                        <groupId>${boot.liquibase.group}</groupId>
-                                        <artifactId>${boot.liquibase}</artifactId>
-                                        <version>${boot.liquibase.version}</version>
-                                    </dependency>
-                                </additionalClasspathDependencies>
-                            </configuration>
-                        </execution>
-                    </executions>
                 </plugin>
             </plugins>
         </pluginManagement>
+        <plugins>
+            <plugin>
+                <!-- Runs BesideOtherStartersIT, which needs a class path of its own. -->
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <version>3.5.4</version>
+                <configuration>
+                    <argLine>${tests.jvm} -Dliquibase.analytics.enabled=false</argLine>
+                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                    <additionalClasspathElements>${project.basedir}/../src/test/beside</additionalClasspathElements>
+                    <additionalClasspathDependencies>
+                        <dependency>
+                            <groupId>org.springframework.boot</groupId>
+                            <artifactId>spring-boot-starter-amqp</artifactId>
+                            <version>${boot.version}</version>
+                        </dependency>
+                        <dependency>
+                            <groupId>org.springframework.boot</groupId>
+                            <artifactId>${boot.rabbit}</artifactId>
+                            <version>${boot.version}</version>
+                        </dependency>
+                        <dependency>
+                            <groupId>org.springframework.boot</groupId>
+                            <artifactId>${boot.flyway}</artifactId>
+                            <version>${boot.version}</version>
+                        </dependency>
+                        <dependency>
+                            <groupId>${boot.liquibase.group}</groupId>
+                            <artifactId>${boot.liquibase}</artifactId>
+                            <version>${boot.liquibase.version}</version>
+                        </dependency>
+                    </additionalClasspathDependencies>
+                </configuration>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>long</id>
+            <activation>
+                <property>
+                    <name>warren.long</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <tests.included>**/*Test.java</tests.included>
+                <skipITs>false</skipITs>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -17,5 +17,7 @@
         <boot.liquibase.group>org.liquibase</boot.liquibase.group>
         <boot.liquibase>liquibase-core</boot.liquibase>
         <boot.liquibase.version>4.29.2</boot.liquibase.version>
+        <tests.included>**/*Test.java</tests.included>
+        <skipITs>false</skipITs>
     </properties>
 </project>

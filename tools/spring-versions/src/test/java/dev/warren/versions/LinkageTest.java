@@ -2,6 +2,7 @@ package dev.warren.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,6 +29,15 @@ class LinkageTest {
             + "|MetricsCollector\\.basic(Nack|Reject)\\(.*JZ\\)V)";
 
     private record Member(String owner, String signature) {}
+
+    @Test
+    void every_jar_of_spring_boot_has_the_version_of_the_application() {
+        assertThat(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .map(it -> new File(it).getName())
+                        .filter(it -> it.startsWith("spring-boot")))
+                .isNotEmpty()
+                .allMatch(it -> it.endsWith("-" + System.getProperty("boot.version") + ".jar"));
+    }
 
     @Test
     void every_method_and_field_that_warren_uses_exists() throws IOException {

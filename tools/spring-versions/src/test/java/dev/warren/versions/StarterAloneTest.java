@@ -7,7 +7,6 @@ import com.example.shop.Orders;
 import dev.warren.local.Certificates;
 import dev.warren.local.Door;
 import dev.warren.spring.WarrenTemplate;
-import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -35,15 +34,6 @@ class StarterAloneTest {
     @BeforeAll
     static void make_a_certificate_for_localhost(@TempDir Path folder) {
         certificates = new Certificates(folder).make("dns:localhost", Duration.ZERO);
-    }
-
-    @Test
-    void every_jar_of_spring_boot_has_the_version_of_the_application() {
-        assertThat(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(it -> new File(it).getName())
-                        .filter(it -> it.startsWith("spring-boot")))
-                .isNotEmpty()
-                .allMatch(it -> it.endsWith("-" + System.getProperty("boot.version") + ".jar"));
     }
 
     @Test

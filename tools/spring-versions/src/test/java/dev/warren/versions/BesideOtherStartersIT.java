@@ -16,7 +16,7 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.ClassUtils;
 
 /** The application also has Spring Boot's support for RabbitMQ, Flyway and Liquibase. */
-class BesideOtherStartersTest {
+class BesideOtherStartersIT {
 
     private static TestVhost vhost;
 
