@@ -24,9 +24,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a handler does affects only its own message. */
+@Tag("broker-version")
 class HandlerIsolationIT {
 
     @AutoClose

@@ -39,6 +39,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sagas on a real broker and database. The service is also its own hotel and airline. */
@@ -125,6 +126,7 @@ class SagasIT {
     }
 
     @Test
+    @Tag("broker-version")
     void a_saga_takes_enough_messages_for_full_batches_and_waits_for_a_callers_open_start() throws Exception {
         var notes = new AtomicInteger();
         var saga = noting("a");

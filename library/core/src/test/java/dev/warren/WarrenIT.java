@@ -30,10 +30,12 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A shop and its dispatch, each with a database of its own, on a broker where nobody has prepared anything. */
+@Tag("broker-version")
 class WarrenIT {
 
     @Event("order.placed.v1")

@@ -8,8 +8,10 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("broker-version")
 class FreshVhostIT {
     @Test
     void a_fresh_vhost_is_empty_usable_and_seen_by_the_administrator() throws Exception {

@@ -10,9 +10,11 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A message that fails is tried again, later and later, under the same id; the ladder's times are shortened. */
+@Tag("broker-version")
 class RetryIT {
 
     private final UUID tally = TallyWorld.aTally();

@@ -26,8 +26,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("broker-version")
 class EncodedJournalIT {
 
     private static final Duration AT_MOST = Duration.ofMinutes(1);
