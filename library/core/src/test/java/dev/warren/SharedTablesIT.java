@@ -130,16 +130,21 @@ class SharedTablesIT {
         await().until(() -> shipping.deadLetters().find(ofShipping.id()).status() == DeadLetter.Status.HANDLED);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"outbox", "inbox", "dead_letters"})
-    void a_table_of_the_application_with_one_of_warrens_names_is_refused_and_nothing_is_created(String table)
-            throws Exception {
-        workshop.execute("create table " + table + " (payload text)");
+    @Test
+    void a_table_of_the_application_with_one_of_warrens_names_is_refused_and_nothing_is_created() throws Exception {
+        var tables = List.of("outbox", "inbox", "dead_letters");
+        for (String table : tables) {
+            workshop.execute("create table " + table + " (payload text)");
 
-        assertThatThrownBy(() -> service("billing").start()).hasMessageContainingAll(table, "messaging.schema");
+            assertThatThrownBy(() -> service("billing").start()).hasMessageContainingAll(table, "messaging.schema");
+            assertThat(workshop.texts("select tablename from pg_tables where schemaname = 'public'"))
+                    .containsOnly("done", table);
+            workshop.execute("drop table " + table);
+        }
 
-        assertThat(workshop.texts("select tablename from pg_tables where schemaname = 'public'"))
-                .containsOnly("done", table);
+        for (String table : tables) {
+            workshop.execute("create table " + table + " (payload text)");
+        }
         assertThat(workshop.start(service("billing").set("messaging.schema", "warren"))
                         .isReady())
                 .isTrue();

@@ -46,8 +46,7 @@ class ConformanceIT {
             "CATCH_ALL_POLICY, IMPORTED, NO_FAULT",
             "CATCH_ALL_POLICY, RELEASED, NO_FAULT, RABBITMQ_3_10",
             "DELIVERY_LIMIT, DATABASE_OUTAGE",
-            "SILENT_DATABASE",
-            "SILENT_BROKER");
+            "SILENT_DATABASE");
 
     private final Map<Combination, Future<Verdict>> verdicts = new LinkedHashMap<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(

@@ -55,30 +55,25 @@ class BrokerAwayIT {
     }
 
     @Test
-    void connections_that_are_cut_again_and_again_under_load_lose_nothing() throws Exception {
+    void connections_that_the_broker_closes_or_the_network_cuts_under_load_lose_nothing() throws Exception {
         try (var door = world.surroundings.brokerDoor();
                 var service =
                         new TallyService(world.surroundings.withBroker(door), TallyService.Setup.usual()).start()) {
             service.awaitWorking();
+            await().until(() -> {
+                world.ask(tally, 1);
+                return world.admin.closeConnections(world.surroundings.vhost()) >= 2;
+            });
+            world.askTimes(100, tally);
+            // A cut would hide a service that does not reconnect after the broker has closed its connections.
+            world.awaitAccountsInOrder();
+
             for (int i = 0; i < 300; i++) {
                 world.ask(tally, 1);
                 if (i % 100 == 50) {
                     door.cut();
                 }
             }
-            world.awaitAccountsInOrder();
-        }
-        world.assertQueueIsEmpty();
-    }
-
-    @Test
-    void connections_that_the_administrator_closes_under_load_lose_nothing() throws Exception {
-        try (var service = world.service().start().awaitWorking()) {
-            await().until(() -> {
-                world.ask(tally, 1);
-                return world.admin.closeConnections(world.surroundings.vhost()) >= 2;
-            });
-            world.askTimes(100, tally);
             world.awaitAccountsInOrder();
         }
         world.assertQueueIsEmpty();

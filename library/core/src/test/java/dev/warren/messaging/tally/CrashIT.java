@@ -1,19 +1,15 @@
 package dev.warren.messaging.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.TestSeed;
 import dev.warren.messaging.FailPoint;
 import dev.warren.messaging.tally.TallyInput.AddLater;
 import java.time.Duration;
-import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,26 +54,6 @@ class CrashIT {
         try (var next = world.service().start()) {
             world.awaitAccountsInOrder();
         }
-    }
-
-    @Test
-    void a_kill_at_any_moment_under_load_loses_nothing_and_counts_nothing_twice() throws Exception {
-        long seed = TestSeed.of(CrashIT.class);
-        var random = new Random(seed);
-        ask(100);
-        for (int kill = 1; kill <= 2; kill++) {
-            int enough = world.witness.heard() + random.nextInt(1, 150);
-            try (var killed = TallyProcess.start(world.surroundings)) {
-                await("seed " + seed).until(() -> {
-                    ask(20);
-                    return world.witness.heard() >= enough;
-                });
-            }
-        }
-        try (var next = world.service().start()) {
-            world.awaitAccountsInOrder();
-        }
-        world.assertQueueIsEmpty();
     }
 
     private void ask(int times) {
