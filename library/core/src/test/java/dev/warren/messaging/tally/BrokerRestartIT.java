@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -52,14 +51,8 @@ class BrokerRestartIT {
     void a_broker_that_is_stopped_and_one_that_is_killed_under_load_lose_nothing() throws Exception {
         try (var world = new TallyWorld(node);
                 var service = world.service().start().awaitWorking()) {
-            underLoad(world, () -> {
-                node.stop();
-                node.start(INSTALLATION);
-            });
-            underLoad(world, () -> {
-                node.kill();
-                node.start(INSTALLATION);
-            });
+            restartUnderLoad(world, node::stop);
+            restartUnderLoad(world, node::kill);
             await().until(service::works);
             world.awaitAccountsInOrder();
             assertThat(said(world))
@@ -122,23 +115,19 @@ class BrokerRestartIT {
         node.control(INSTALLATION, "set_vm_memory_high_watermark", "absolute", bytes);
     }
 
-    /** Asks before, during and after. */
-    private void underLoad(TallyWorld world, Runnable fault) throws Exception {
+    private void restartUnderLoad(TallyWorld world, Runnable stop) throws Exception {
         world.askTimes(100, tallies);
-        var over = new AtomicBoolean();
-        var asking = CompletableFuture.runAsync(
-                () -> {
-                    while (!over.get()) {
-                        world.askTimes(10, tallies);
-                    }
-                },
-                Thread::startVirtualThread);
-        try {
-            fault.run();
-        } finally {
-            over.set(true);
-        }
-        asking.get();
+        var duringStop = askInBackground(world);
+        stop.run();
+        // Each message is repeated until it is confirmed, so these arrive as soon as the broker accepts connections.
+        var duringStart = askInBackground(world);
+        node.start(INSTALLATION);
+        duringStop.get();
+        duringStart.get();
         world.askTimes(50, tallies);
+    }
+
+    private CompletableFuture<Void> askInBackground(TallyWorld world) {
+        return CompletableFuture.runAsync(() -> world.askTimes(150, tallies), Thread::startVirtualThread);
     }
 }
