@@ -1,19 +1,21 @@
 package dev.warren.messaging.tally;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** Looks into the service's database, past the service. */
-final class Books {
+final class Books implements AutoCloseable {
 
-    private final PGSimpleDataSource database = new PGSimpleDataSource();
+    /** Tests poll, and each new connection would start a server process. */
+    private final HikariDataSource database = new HikariDataSource();
 
     Books(Surroundings surroundings) {
-        database.setUrl(surroundings.jdbcUrl());
+        database.setJdbcUrl(surroundings.jdbcUrl());
+        database.setMaximumPoolSize(1);
     }
 
     long total(UUID tally) {
@@ -66,5 +68,10 @@ final class Books {
         } catch (SQLException e) {
             throw new IllegalStateException(sql, e);
         }
+    }
+
+    @Override
+    public void close() {
+        database.close();
     }
 }

@@ -46,6 +46,7 @@ class LateJoinerIT {
     @AfterEach
     void stop() throws InterruptedException {
         early.close();
+        lateBooks.close();
         world.close();
     }
 

@@ -217,6 +217,7 @@ public final class TallyWorld implements AutoCloseable {
     @Override
     public void close() {
         wire.close();
+        books.close();
         cleanup.run();
     }
 }
