@@ -14,6 +14,7 @@ import dev.warren.local.Await;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.Secrets;
 import dev.warren.local.TestBroker;
+import dev.warren.local.TestVhost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class BrokerSetup implements AutoCloseable {
     /** Of the virtual host, and of the service's user. */
     private final String name = "conformance-" + UUID.randomUUID();
 
+    private final TestVhost vhost;
     private final RabbitAdmin admin;
     private final String neighbour;
     final Channel channel;
@@ -42,6 +44,7 @@ final class BrokerSetup implements AutoCloseable {
     final String directUri;
 
     BrokerSetup(Combination combination, TestBroker broker) throws Exception {
+        vhost = new TestVhost(name, broker);
         admin = broker.admin();
         String password = Secrets.newPassword();
         boolean quorumByDefault = combination.broker() == Broker.QUORUM_BY_DEFAULT;
@@ -167,7 +170,7 @@ final class BrokerSetup implements AutoCloseable {
     public void close() {
         network.close();
         channel.getConnection().abort();
-        admin.deleteVhost(name);
+        vhost.close();
         admin.deleteUser(name);
     }
 }

@@ -45,6 +45,17 @@ public record TestVhost(String name, TestBroker broker) implements AutoCloseable
     /** Deletes the virtual host with its exchanges, queues and messages, and closes its connections. */
     @Override
     public void close() {
-        broker.admin().deleteVhost(name);
+        if (!isOnOldestBrokerOfBuild()) {
+            broker.admin().deleteVhost(name);
+        }
+    }
+
+    /**
+     * On RabbitMQ 3.10, a deletion can crash {@code rabbit_fifo_dlx_sup}, which stops the retry queues of all virtual
+     * hosts. Warren's own build runs few tests on that broker, and {@link WithTestBroker} deletes the whole node.
+     */
+    private boolean isOnOldestBrokerOfBuild() {
+        String oldest = System.getenv("WARREN_TEST_OLDEST_AMQP_URI");
+        return oldest != null && oldest.endsWith("@" + host() + ":" + port());
     }
 }
