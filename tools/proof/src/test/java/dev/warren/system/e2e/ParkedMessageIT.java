@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/** Its audits read the whole shared rig, so they also check what all earlier classes have left. */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.AFTER_AUDITS)
 @Tag("slow")
@@ -39,13 +40,13 @@ class ParkedMessageIT {
             channel.waitForConfirmsOrDie(SOON.toMillis());
         }
 
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(Audit.violations(rig))
-                        .singleElement()
-                        .satisfies(violation -> {
-                            assertThat(violation.invariant()).isEqualTo(Invariant.I12);
-                            assertThat(violation.which()).isEqualTo(id);
-                        }));
+        String parked = "select count(*) from dead_letters where message_id = '%s'".formatted(id);
+        await().atMost(SOON).until(() -> rig.live().count("user-service", parked) > 0);
+
+        assertThat(Audit.violations(rig)).singleElement().satisfies(violation -> {
+            assertThat(violation.invariant()).isEqualTo(Invariant.I12);
+            assertThat(violation.which()).isEqualTo(id);
+        });
         assertThat(Audit.violations(rig, new Poison("user-service", id))).isEmpty();
         giveUp(rig.edge("user-service"));
     }
