@@ -14,10 +14,14 @@ import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** What must hold of a rig once everything is quiet: whatever the checker can tell without the clients' own history. */
 public final class Audit {
@@ -36,16 +40,36 @@ public final class Audit {
         expectAll(accepted, evidence(rig));
     }
 
+    /**
+     * The same for a shared rig. It checks only the users of the accepted orders, with all their orders.
+     * {@link ParkedMessageIT} audits the whole shared rig after all callers of this method.
+     */
+    public static void ofOwnOrders(Rig rig, Collection<String> accepted) {
+        Set<UUID> orders = accepted.stream().map(UUID::fromString).collect(Collectors.toSet());
+        // An order's id begins with the time at which it was placed.
+        Instant first = Instant.ofEpochMilli(Collections.min(orders).getMostSignificantBits() >>> 16);
+        awaitQuiet(rig);
+        expectAll(accepted, collector(rig).collectForCustomers(orders, first));
+    }
+
     /** What is wrong once the rig is quiet, if these messages are known to be bad. */
     static List<Violation> violations(Rig rig, Poison... known) {
         return Checker.check(evidence(rig, known));
     }
 
     private static Evidence evidence(Rig rig, Poison... known) {
-        var system = rig.live();
-        awaitQuiet(system, INTERVAL);
+        awaitQuiet(rig);
+        return collector(rig, known).collect(Optional.empty(), Optional.empty());
+    }
+
+    private static Collector collector(Rig rig, Poison... known) {
         int unrecorded = rig.interruptions("notification-service") * MAILS_AT_A_TIME;
-        return evidence(system, new Interference(List.of(known), Set.of(), unrecorded, List.of()));
+        return new Collector(
+                rig.live(), Limits.DEFAULT, new Interference(List.of(known), Set.of(), unrecorded, List.of()));
+    }
+
+    public static void awaitQuiet(Rig rig) {
+        awaitQuiet(rig.live(), INTERVAL);
     }
 
     /**
@@ -55,15 +79,13 @@ public final class Audit {
      */
     static void of(LiveSystem system, Duration interval, Collection<String> accepted) {
         awaitQuiet(system, interval);
-        expectAll(accepted, evidence(system, Interference.NONE).withoutMailroom());
+        var collector = new Collector(system, Limits.DEFAULT, Interference.NONE);
+        expectAll(
+                accepted, collector.collect(Optional.empty(), Optional.empty()).withoutMailroom());
     }
 
     private static void awaitQuiet(LiveSystem system, Duration interval) {
         assertThat(new Quiescence(system, interval).await(REST)).isEmpty();
-    }
-
-    private static Evidence evidence(LiveSystem system, Interference interference) {
-        return new Collector(system, Limits.DEFAULT, interference).collect(Optional.empty(), Optional.empty());
     }
 
     private static void expectAll(Collection<String> accepted, Evidence evidence) {

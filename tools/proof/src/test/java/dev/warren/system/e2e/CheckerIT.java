@@ -29,10 +29,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -90,7 +92,7 @@ class CheckerIT {
         }
         rest();
         calls = ClientHistory.read(file);
-        healthy = collect();
+        healthy = collect(Optional.of(baseline));
     }
 
     /** A client that writes down what it asks. */
@@ -146,9 +148,13 @@ class CheckerIT {
         assertThat(new Quiescence(system, Broker.FIGURES_AGE).await(REST)).isEmpty();
     }
 
+    /** Leaves out the resource counts, which take two seconds. */
     private static Evidence collect() {
-        return new Collector(system, Limits.DEFAULT, Interference.NONE)
-                .collect(Optional.of(calls), Optional.of(baseline));
+        return collect(Optional.empty());
+    }
+
+    private static Evidence collect(Optional<Usage> resources) {
+        return new Collector(system, Limits.DEFAULT, Interference.NONE).collect(Optional.of(calls), resources);
     }
 
     @Test
@@ -156,6 +162,17 @@ class CheckerIT {
         assertThat(Checker.unknown(healthy)).isEmpty();
         assertThat(Checker.check(healthy)).isEmpty();
         assertThat(inShares()).isEmpty();
+    }
+
+    @Test
+    void the_evidence_for_one_customer_has_all_orders_of_that_customer_and_no_other() {
+        var first = healthy.books().orders().getFirst();
+
+        Evidence own = new Collector(system, Limits.DEFAULT, Interference.NONE)
+                .collectForCustomers(Set.of(first.id()), Instant.EPOCH);
+
+        assertThat(own.books().orders()).hasSize(6).allMatch(it -> it.userId().equals(first.userId()));
+        assertThat(Checker.check(own)).isEmpty();
     }
 
     private static List<Violation> inShares() {
@@ -231,7 +248,7 @@ class CheckerIT {
             connection.setAutoCommit(false);
             statement.execute("select 1");
 
-            assertThat(Checker.check(collect()))
+            assertThat(Checker.check(collect(Optional.of(baseline))))
                     .singleElement()
                     .asString()
                     .startsWith("I16 ")

@@ -73,7 +73,7 @@ class ErasureIT {
                         told(open).equals(List.of("ERASED_USER")) && told(late).equals(List.of("ERASED_USER")));
         await().atMost(SOON).until(() -> forgotten() == forgotten + 2);
         users.get("/users/" + user).expect(410);
-        Audit.of(system, List.of(confirmed, open, late));
+        Audit.ofOwnOrders(system, List.of(confirmed, open, late));
         assertThat(places()).isEmpty();
         for (String text : List.of(NAME, ADDRESS)) {
             assertThat(new Whereabouts(system, text).isInJournal("user.erased.v1", user))

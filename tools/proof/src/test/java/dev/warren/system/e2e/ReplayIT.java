@@ -51,7 +51,7 @@ class ReplayIT {
 
     @Test
     void everything_told_twice_to_everybody_changes_no_balance_captures_nothing_and_mails_nothing() throws Exception {
-        Audit.of(system, load.place(ORDERS, 32));
+        Audit.ofOwnOrders(system, load.place(ORDERS, 32));
         Snapshot before = Snapshot.of(system);
         String marker = Snapshot.marker(system, "order-service");
         for (int time = 1; time <= 2; time++) {

@@ -61,7 +61,7 @@ class TroubleIT {
                 .isPositive();
 
         system.broker().start();
-        Audit.of(system, accepted);
+        Audit.ofOwnOrders(system, accepted);
         assertThat(accepted).allSatisfy(id -> assertThat(status(id)).isEqualTo("CONFIRMED"));
     }
 

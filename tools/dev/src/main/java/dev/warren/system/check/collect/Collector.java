@@ -6,10 +6,13 @@ import dev.warren.system.check.Call;
 import dev.warren.system.check.Evidence;
 import dev.warren.system.check.Evidence.Instances;
 import dev.warren.system.check.Evidence.Mailroom;
+import dev.warren.system.check.Evidence.Mailroom.Mail;
+import dev.warren.system.check.Evidence.Resource;
 import dev.warren.system.check.Limits;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.Traffic.Event;
 import dev.warren.system.check.Traffic.Parked;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes the evidence of a running system that is quiet. Reads everything and writes nothing; blocks some seconds. */
@@ -34,28 +38,63 @@ public record Collector(LiveSystem system, Limits limits, Interference interfere
         try (var archive = new LiveArchive(system, limits)) {
             Evidence rest = archive.rest();
             Books books = archive.books();
-            return new Evidence(
-                    rest.takenAt(),
-                    limits,
-                    calls,
-                    books,
-                    traffic(archive, rest.traffic(), books.accounts()),
-                    rest.broker(),
-                    Optional.of(new Mailroom(
-                            system.mails().get(), interference.refusedMails(), interference.mailWindows())),
-                    rest.instances().map(it -> new Instances(it.live(), it.views(), interference.pauses())),
-                    resources);
+            Traffic traffic = traffic(archive, rest.traffic(), books.accounts(), Journal.read(system, Instant.EPOCH));
+            return evidence(rest, calls, books, traffic, system.mails().get(), resources);
         }
     }
 
-    private Traffic traffic(Archive archive, Traffic rest, List<Account> accounts) {
+    /**
+     * Collects only what concerns the users who placed these orders, and the state of queues, dead letters and instances.
+     * Only {@link #collect} can show a row or a handled message that belongs to no order.
+     *
+     * @param since the time of those users' first event in the journal, or an earlier one
+     */
+    public Evidence collectForCustomers(Set<UUID> placed, Instant since) {
+        try (var archive = new LiveArchive(system, limits)) {
+            Evidence rest = archive.rest();
+            Books books = archive.booksOfCustomers(placed);
+            var subjects = new HashSet<UUID>();
+            books.orders().forEach(order -> subjects.addAll(List.of(order.id(), order.userId())));
+            List<Event> journal = Journal.read(system, since).stream()
+                    .filter(event -> subjects.contains(event.order()) || subjects.contains(event.subject()))
+                    .toList();
+            Traffic traffic = traffic(archive, rest.traffic(), books.accounts(), journal);
+            Set<UUID> events = traffic.events().stream().map(Event::id).collect(Collectors.toSet());
+            traffic.inboxes().values().forEach(inbox -> inbox.retainAll(events));
+            List<Mail> mails = system.mails().get().stream()
+                    .filter(mail -> subjects.contains(mail.order()))
+                    .toList();
+            return evidence(rest, Optional.empty(), books, traffic, mails, Optional.empty());
+        }
+    }
+
+    private Evidence evidence(
+            Evidence rest,
+            Optional<List<Call>> calls,
+            Books books,
+            Traffic traffic,
+            List<Mail> mails,
+            Optional<List<Resource>> resources) {
+        return new Evidence(
+                rest.takenAt(),
+                limits,
+                calls,
+                books,
+                traffic,
+                rest.broker(),
+                Optional.of(new Mailroom(mails, interference.refusedMails(), interference.mailWindows())),
+                rest.instances().map(it -> new Instances(it.live(), it.views(), interference.pauses())),
+                resources);
+    }
+
+    private Traffic traffic(Archive archive, Traffic rest, List<Account> accounts, List<Event> journal) {
         Map<String, Set<UUID>> inboxes = new HashMap<>();
         rest.hears().keySet().forEach(service -> {
             var inbox = new HashSet<UUID>();
             archive.inbox(service).forEachRemaining(inbox::add);
             inboxes.put(service, inbox);
         });
-        List<Event> events = new ArrayList<>(Journal.read(system));
+        List<Event> events = new ArrayList<>(journal);
         var met = Stream.of(inboxes, rest.outboxes())
                 .flatMap(boxes -> boxes.values().stream())
                 .flatMap(Set::stream);

@@ -31,14 +31,15 @@ final class Journal {
     private Journal() {}
 
     /**
-     * Reads it all; blocks as long as that takes. What is no readable event is left out: nobody could have handled it.
+     * Reads the events since {@code from}, and possibly some earlier ones. Unreadable messages are left out, because no
+     * service could have handled them.
      *
      * @throws LocalException {@code JOURNAL_UNREADABLE} if it cannot be read, or not from its beginning
      */
-    static List<Event> read(LiveSystem system) {
+    static List<Event> read(LiveSystem system, Instant from) {
         var events = new LinkedHashMap<UUID, Event>();
         // A relay that is not sure says it again; the first time counts.
-        Optional<Instant> completeSince = each(system, event -> events.putIfAbsent(event.id(), event));
+        Optional<Instant> completeSince = each(system, from, event -> events.putIfAbsent(event.id(), event));
         if (completeSince.isPresent()) {
             throw new LocalException(
                     "JOURNAL_UNREADABLE",
@@ -54,8 +55,8 @@ final class Journal {
      * @param consumer is called by one other thread, and has returned for the last time when this does
      * @return from when on it has everything; empty if always
      */
-    static Optional<Instant> each(LiveSystem system, Consumer<Event> consumer) {
-        var journal = new JournalSource(system.administrator(), Instant.EPOCH);
+    static Optional<Instant> each(LiveSystem system, Instant from, Consumer<Event> consumer) {
+        var journal = new JournalSource(system.administrator(), from);
         try {
             journal.each(told -> event(told, system).ifPresent(consumer));
             return journal.completeSince();

@@ -133,7 +133,7 @@ final class LiveArchive implements Archive {
         var journal =
                 system.admin().get("queues/%s/%s".formatted(RabbitAdmin.encoded(system.vhost()), Definitions.JOURNAL));
         try (var bar = Progress.of("journal", journal.path("messages").asLong()).build()) {
-            return Journal.each(system, event -> {
+            return Journal.each(system, Instant.EPOCH, event -> {
                 each.accept(event);
                 bar.step();
             });
@@ -168,6 +168,32 @@ final class LiveArchive implements Archive {
                 all(Line.class));
     }
 
+    /** Only the rows of the users who placed these orders, and of all orders of those users. */
+    Books booksOfCustomers(Set<UUID> placed) {
+        Set<UUID> users = select(Order.class, "id", placed).stream()
+                .map(Order::userId)
+                .collect(Collectors.toSet());
+        List<Order> orders = select(Order.class, "user_id", users);
+        Set<UUID> ids = orders.stream().map(Order::id).collect(Collectors.toSet());
+        var ledger = new ArrayList<>(select(Entry.class, ORDER_OF_KEY + "::uuid", ids));
+        elsewhere.stream().filter(entry -> ids.contains(entry.orderId())).forEach(ledger::add);
+        return new Books(
+                orders,
+                select(Account.class, "user_id", users),
+                select(Reservation.class, "order_id", ids),
+                select(Payment.class, "order_id", ids),
+                ledger,
+                recipients(users),
+                select(Notification.class, "order_id", ids),
+                select(Line.class, "order_id", ids));
+    }
+
+    private <T> List<T> select(Class<T> type, String column, Set<UUID> ids) {
+        Table table = table(type);
+        String query = "%s where %s = any(?) order by %s".formatted(table.rows(), column, table.order());
+        return database(table.service()).rows(type, query, "uuid", ids);
+    }
+
     private List<Entry> ledger() {
         return Stream.concat(all(Entry.class).stream(), elsewhere.stream())
                 .sorted(Comparator.comparing(Entry::orderId, Comparator.nullsFirst(Rows.BY_ID)))
@@ -186,8 +212,7 @@ final class LiveArchive implements Archive {
 
     @Override
     public List<Recipient> recipients(Set<UUID> users) {
-        Table table = table(Recipient.class);
-        return database(table.service()).rows(Recipient.class, table.rows() + " where user_id = any(?)", "uuid", users);
+        return select(Recipient.class, "user_id", users);
     }
 
     @Override
