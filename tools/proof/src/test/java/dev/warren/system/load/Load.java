@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -91,17 +90,12 @@ public final class Load {
 
     /** The same in the background. */
     public Clients begin(int count, int clients) {
-        return new Clients(count, clients, Duration.ZERO, () -> Long.MAX_VALUE);
+        return new Clients(count, clients, Duration.ZERO);
     }
 
     /** Orders without an end; each client places one in an interval at most. */
     public Clients stream(int clients, Duration interval) {
-        return stream(clients, interval, () -> Long.MAX_VALUE);
-    }
-
-    /** The same with backpressure: a client skips its turn while {@code limit} orders or more have been accepted. */
-    public Clients stream(int clients, Duration interval, LongSupplier limit) {
-        return new Clients(Integer.MAX_VALUE, clients, interval, limit);
+        return new Clients(Integer.MAX_VALUE, clients, interval);
     }
 
     /** Each of them places its next order when its last was accepted. */
@@ -111,11 +105,9 @@ public final class Load {
 
         private final Queue<Accepted> accepted = new ConcurrentLinkedQueue<>();
         private final AtomicInteger left;
-        private final LongSupplier limit;
         private final List<FutureTask<Void>> clients;
 
-        private Clients(int count, int clients, Duration interval, LongSupplier limit) {
-            this.limit = limit;
+        private Clients(int count, int clients, Duration interval) {
             this.left = new AtomicInteger(count);
             this.clients = IntStream.range(0, clients)
                     .mapToObj(n -> new FutureTask<>(
@@ -128,9 +120,7 @@ public final class Load {
             LockSupport.parkNanos(first.toNanos());
             while (left.getAndDecrement() > 0) {
                 long due = System.nanoTime() + interval.toNanos();
-                if (accepted.size() < limit.getAsLong()) {
-                    accepted.add(new Accepted(place(), System.nanoTime()));
-                }
+                accepted.add(new Accepted(place(), System.nanoTime()));
                 LockSupport.parkNanos(due - System.nanoTime());
             }
             return null;
