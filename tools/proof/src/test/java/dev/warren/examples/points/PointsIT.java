@@ -30,7 +30,7 @@ class PointsIT {
 
     @Test
     void a_service_added_today_has_the_points_of_one_that_listened_from_the_start(Rig system) throws Exception {
-        place(system, 100);
+        place(system, Boolean.getBoolean("warren.long") ? 100 : 20);
         try (var points = new PointsProcess(system)) {
             var placing = CompletableFuture.runAsync(() -> place(system, 100), Thread::startVirtualThread);
             assertThat(points.becomesReady()).isTrue();

@@ -35,6 +35,11 @@ class AgainstCompose extends Journeys {
     }
 
     @Override
+    int concurrentOrders() {
+        return 1000;
+    }
+
+    @Override
     Edge mailServer() {
         return new Edge(URI.create("http://127.0.0.1:8025"));
     }
@@ -61,7 +66,7 @@ class AgainstCompose extends Journeys {
                 .untilAsserted(
                         () -> assertThat(edge.get("/services").expect(200).get("items"))
                                 .hasSize(8));
-        a_thousand_orders_at_32_connections_all_end_and_the_books_balance();
+        orders_at_32_connections_all_end_and_the_books_balance();
         CONTAINERS.run(
                 "--profile",
                 "scale",

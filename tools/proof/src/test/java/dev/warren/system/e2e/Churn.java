@@ -28,12 +28,14 @@ final class Churn {
 
     private final Rig rig;
     private final ServiceProcess witness;
+    private final Runnable beforeFault;
     private final List<Instant> kills = new ArrayList<>();
 
     /** @param witness is left alone */
-    Churn(Rig rig, ServiceProcess witness) {
+    Churn(Rig rig, ServiceProcess witness, Runnable beforeFault) {
         this.rig = rig;
         this.witness = witness;
+        this.beforeFault = beforeFault;
     }
 
     /** When something was killed. */
@@ -46,12 +48,23 @@ final class Churn {
         List<ServiceProcess> victims = rig.instances(service).stream()
                 .filter(instance -> instance != witness)
                 .toList();
+        boolean hasSpare = rig.instances(service).size() > 2;
         ServiceProcess added = rig.add(service);
         added.launch();
+        if (!hasSpare) {
+            // One instance must answer while one is dead and one is frozen.
+            awaitUp(added);
+        }
+        beforeFault.run();
         kill(victims.getFirst());
+        beforeFault.run();
         freeze(victims.getLast());
-        added.awaitReady();
-        assertShown(added, "UP"::equals);
+        awaitUp(added);
+    }
+
+    private void awaitUp(ServiceProcess instance) {
+        instance.awaitReady();
+        assertShown(instance, "UP"::equals);
     }
 
     private void kill(ServiceProcess victim) {

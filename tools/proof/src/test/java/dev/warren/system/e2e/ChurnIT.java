@@ -8,11 +8,12 @@ import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,15 +30,21 @@ class ChurnIT {
     /** Its own paths an edge answers itself. */
     private static final String ENTRY = "notification-service";
 
-    private static final int PER_SECOND = 100;
-    private static final int MEASURED = 400;
+    private static final boolean LONG = Boolean.getBoolean("warren.long");
+    private static final int INSTANCES = LONG ? 3 : 2;
+    private static final int ORDERS_PER_FAULT = 15;
+
+    /** For each service that is read, as is {@link #MEASURED}. */
+    private static final int PER_SECOND = 25;
+
+    private static final int MEASURED = 100;
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration CALM = Duration.ofMinutes(4);
 
     @Test
     void instances_of_a_service_die_freeze_and_come_and_no_idempotent_request_fails(Rig rig) throws Exception {
         var service = "user-service";
-        Stream.of(1, 2).forEach(more -> rig.add(service).launch());
+        IntStream.range(1, INSTANCES).forEach(more -> rig.add(service).launch());
         try {
             churn(rig, List.of(service), Duration.ZERO);
         } finally {
@@ -49,10 +56,14 @@ class ChurnIT {
     static void churn(Rig rig, List<String> services, Duration lasts) throws Exception {
         rig.awaitReady();
         ServiceProcess entry = rig.service(ENTRY);
-        var churn = new Churn(rig, entry);
-        var visitors = new Visitors(entry.edge());
+        boolean isLong = LONG || lasts.isPositive();
+        Collection<String> read = isLong ? rig.names() : services;
+        int orders = isLong ? Integer.MAX_VALUE : ORDERS_PER_FAULT;
+        var visitors = new Visitors(entry.edge(), read);
+        var churn = new Churn(rig, entry, () -> visitors.allowOrders(orders));
         try (visitors) {
-            visitors.visit(PER_SECOND);
+            visitors.allowOrders(orders);
+            visitors.visit(PER_SECOND * read.size());
             assertTrafficIsSpread(rig, services, entry, visitors);
             Instant until = Instant.now().plus(lasts);
             do {
@@ -64,7 +75,11 @@ class ChurnIT {
         assertThat(visitors.failures())
                 .as("failures of %s requests", visitors.asked())
                 .allMatch(failure -> churn.kills().stream().anyMatch(failure::wasUnderWay));
-        Audit.of(rig, visitors.accepted());
+        if (isLong) {
+            Audit.of(rig, visitors.accepted());
+        } else {
+            Audit.ofOwnOrders(rig, visitors.accepted());
+        }
         log.info("{} killed, {} requests, failures: {}", churn.kills().size(), visitors.asked(), visitors.failures());
     }
 
@@ -99,7 +114,7 @@ class ChurnIT {
         }
         Map<String, Double> start = served(instances);
         long asked = visitors.asked();
-        Await.until(SOON, () -> visitors.asked() >= asked + MEASURED);
+        Await.until(SOON, () -> visitors.asked() >= asked + MEASURED * visitors.serviceCount());
         Map<String, Double> end = served(instances);
         end.replaceAll((instance, count) -> count - start.get(instance));
         shares.set(end);

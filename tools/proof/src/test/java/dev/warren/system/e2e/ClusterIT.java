@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.warren.system.load.Load;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
+import dev.warren.system.rig.SharedRig;
 import dev.warren.system.rig.Site;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
@@ -15,11 +16,12 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClusterIT {
 
-    private static final int ORDERS = 300;
+    private static final int ORDERS = Boolean.getBoolean("warren.long") ? 300 : 100;
 
     @Test
     void the_node_that_leads_is_killed_under_load_and_comes_back_and_no_order_is_lost() throws Exception {
-        try (var rig = Rig.onCluster(Site.ofTest("cluster")).start()) {
+        var site = Site.ofTest("cluster").with(SharedRig.SLOWER_HEARTBEATS);
+        try (var rig = Rig.onCluster(site).start()) {
             var load = new Load(rig.edge("order-service"));
             var placing = load.begin(ORDERS, 4).awaitAccepted(ORDERS / 4);
             rig.broker().kill();

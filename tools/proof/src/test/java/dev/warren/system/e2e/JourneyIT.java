@@ -13,7 +13,6 @@ import dev.warren.system.rig.SharedRig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(SharedRig.EARLY)
 @Tag("slow")
 class JourneyIT extends Journeys {
+
+    private static final boolean LONG = Boolean.getBoolean("warren.long");
+    private static final int ORDERS_PER_STOP = LONG ? 200 : 32;
 
     private static Rig rig;
 
@@ -39,13 +41,18 @@ class JourneyIT extends Journeys {
     }
 
     @Override
+    int concurrentOrders() {
+        return LONG ? 1000 : 128;
+    }
+
+    @Override
     Edge mailServer() {
         return new Edge(rig.mails().uri());
     }
 
     @Override
     void audit(Collection<String> accepted) {
-        Audit.of(rig, accepted);
+        Audit.ofOwnOrders(rig, accepted);
     }
 
     @Test
@@ -53,14 +60,14 @@ class JourneyIT extends Journeys {
         var load = new Load(rig.edge("order-service"));
         var accepted = new ArrayList<String>();
         for (ServiceProcess service : rig.services()) {
-            var placing = load.begin(200, 8).awaitAccepted(100);
+            var placing = load.begin(ORDERS_PER_STOP, 8).awaitAccepted(ORDERS_PER_STOP / 2);
             Stops.gracefully(service);
             service.launch();
             service.awaitReady();
             accepted.addAll(placing.all());
         }
-        Audit.of(rig, accepted);
         rig.awaitReady();
+        Audit.ofOwnOrders(rig, accepted);
     }
 
     /** With the least rights that each service has on the broker. */
@@ -79,7 +86,7 @@ class JourneyIT extends Journeys {
                                 .status(),
                         it -> it == 404);
         var gone = rig.service("user-service");
-        Audit.of(rig, List.of());
+        Audit.awaitQuiet(rig);
         Stops.gracefully(gone);
         var unknown = orders.get("/users/" + user + "/orders").expect(200);
         assertThat(unknown.get("degraded").asBoolean()).isTrue();
@@ -94,7 +101,7 @@ class JourneyIT extends Journeys {
         }
         gone.launch();
         rig.awaitReady();
-        Audit.of(rig, List.of());
+        Audit.awaitQuiet(rig);
         assertThat(gone.metric("warren_messages_duplicate.*"))
                 .as("redelivered after a quiet stop")
                 .isZero();

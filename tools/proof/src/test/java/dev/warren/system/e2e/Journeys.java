@@ -46,6 +46,9 @@ abstract class Journeys {
 
     abstract LiveSystem system();
 
+    /** How many orders the 32 connections place together. */
+    abstract int concurrentOrders();
+
     /** Shows its mails as Mailpit does. */
     abstract Edge mailServer();
 
@@ -132,7 +135,7 @@ abstract class Journeys {
     }
 
     @Test
-    void a_thousand_orders_at_32_connections_all_end_and_the_books_balance() throws Exception {
-        audit(new Load(system().edge("order-service")).place(1000, 32));
+    void orders_at_32_connections_all_end_and_the_books_balance() throws Exception {
+        audit(new Load(system().edge("order-service")).place(concurrentOrders(), 32));
     }
 }

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -18,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends idempotent requests for every service through one gateway at an even rate, and records each unexpected response.
+ * Sends idempotent requests through one gateway at an even rate, and records each unexpected response.
  */
 final class Visitors implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Of so many requests, one places an order. */
     private static final int ORDERS = 10;
 
-    /** So that no instance is cold when the pace is set, and the machine has time for all of them. */
-    private static final int WARM_UP = 400;
+    /** For each service, so that no instance is cold when the pace is set. */
+    private static final int WARM_UP = 100;
 
     /**
      * More than a frozen instance holds up. Without a limit, a machine that is too slow for the rate queues requests
@@ -37,7 +39,9 @@ final class Visitors implements AutoCloseable {
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private final Edge edge;
     private final Load load;
+    private final Collection<String> services;
     private final List<String> paths = new ArrayList<>();
+    private final AtomicLong ordersLeft = new AtomicLong();
     private final AtomicLong asked = new AtomicLong();
     private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
     private final Queue<String> accepted = new ConcurrentLinkedQueue<>();
@@ -52,7 +56,9 @@ final class Visitors implements AutoCloseable {
         }
     }
 
-    Visitors(Edge edge) throws IOException {
+    /** @param services those whose resources are read */
+    Visitors(Edge edge, Collection<String> services) throws IOException {
+        this.services = services;
         this.edge = edge.within(PATIENCE);
         this.load = new Load(this.edge);
     }
@@ -65,16 +71,22 @@ final class Visitors implements AutoCloseable {
         for (String user : load.users()) {
             String order = load.place();
             accepted.add(order);
-            paths.addAll(List.of(
-                    "/users/" + user,
-                    "/orders/" + order,
-                    "/payments?orderId=" + order,
-                    "/notifications?orderId=" + order));
+            var pathByService = Map.of(
+                    "user-service", "/users/" + user,
+                    "order-service", "/orders/" + order,
+                    "payment-service", "/payments?orderId=" + order,
+                    "notification-service", "/notifications?orderId=" + order);
+            services.stream().map(pathByService::get).forEach(paths::add);
         }
-        for (int n = 0; n < WARM_UP; n++) {
+        for (int n = 0; n < WARM_UP * services.size(); n++) {
             ask();
         }
         pace.scheduleAtFixedRate(this::askWithinLimit, 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+    }
+
+    /** After this many further orders, the visitors only read. */
+    void allowOrders(int orders) {
+        ordersLeft.set(orders);
     }
 
     private void askWithinLimit() {
@@ -91,7 +103,7 @@ final class Visitors implements AutoCloseable {
 
     private void ask() {
         long n = asked.getAndIncrement();
-        boolean places = n % ORDERS == 0;
+        boolean places = n % ORDERS == 0 && ordersLeft.getAndDecrement() > 0;
         String path = paths.get((int) (n % paths.size()));
         String request = places ? "POST /orders" : "GET " + path;
         Instant askedAt = Instant.now();
@@ -105,6 +117,10 @@ final class Visitors implements AutoCloseable {
         } catch (IOException e) {
             failures.add(new Failure(askedAt, Instant.now(), request, e.toString()));
         }
+    }
+
+    int serviceCount() {
+        return services.size();
     }
 
     /** How many requests were made so far. */
