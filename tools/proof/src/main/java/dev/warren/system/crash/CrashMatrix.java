@@ -143,7 +143,7 @@ final class CrashMatrix {
             var isOpen = new AtomicBoolean(true);
             var shopping = CompletableFuture.runAsync(
                     () -> customers.shop(1, n -> isOpen.get(), PACE, INSIDE), Thread::startVirtualThread);
-            outcomes = crash(rig, progress);
+            outcomes = crash(rig, CrashPlan.of(times, seed), progress);
             rig.awaitReady();
             isOpen.set(false);
             if (!Await.until(LAST_ANSWER, shopping::isDone)) {
@@ -170,9 +170,10 @@ final class CrashMatrix {
         return new Wish(n % USERS, 1 + n % 3, METHODS.get(n % METHODS.size()), cancel);
     }
 
-    private List<Outcome> crash(Rig rig, Consumer<Crash> progress) {
+    /** The services of the plan must not be running. Each is launched again after its last crash. */
+    List<Outcome> crash(Rig rig, Map<String, List<Crash>> plan, Consumer<Crash> progress) {
         var outcomes = Collections.synchronizedList(new ArrayList<Outcome>());
-        Together.run(CrashPlan.of(times, seed).entrySet().stream()
+        Together.run(plan.entrySet().stream()
                 .map(it -> () -> outcomes.addAll(suffer(rig.service(it.getKey()), it.getValue(), progress))));
         return outcomes;
     }

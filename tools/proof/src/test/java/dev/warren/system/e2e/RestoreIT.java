@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.Together;
 import dev.warren.notifications.NotificationService;
 import dev.warren.system.check.Checker;
 import dev.warren.system.check.Evidence;
@@ -81,7 +82,7 @@ class RestoreIT {
 
     @BeforeAll
     static void back_up_while_an_order_waits_for_every_service() throws Exception {
-        var site = Site.ofTest("restore").with(SharedRig.SLOWER_HEARTBEATS);
+        var site = Site.ofTest("restore").with(SharedRig.SLOWER_HEARTBEATS).with(SharedRig.NO_CDS_DUMP);
         rig = Rig.at(site);
         rig.start();
         load = new Load(rig.edge("order-service"));
@@ -182,7 +183,7 @@ class RestoreIT {
         String provider = ask("payment-service", "select json_agg(entry) from simulated_provider_ledger entry")
                 .getFirst();
         rig.database().kill();
-        rig.services().stream().filter(ServiceProcess::isAlive).forEach(ServiceProcess::stop);
+        Together.run(rig.services().stream().filter(ServiceProcess::isAlive).map(service -> service::stop));
         backup.restore();
         rig.database().start();
         // A real provider keeps its books elsewhere.

@@ -9,17 +9,23 @@ import dev.warren.system.load.Edge;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.SharedRig;
-import dev.warren.system.rig.Site;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An idle period and some orders read no more rows from the shop's tables when they are full. */
+@ExtendWith(SharedRig.class)
+@Order(SharedRig.SECOND)
 @Tag("slow")
 class ShopRowsReadIT {
 
@@ -36,10 +42,10 @@ class ShopRowsReadIT {
         select relname, seq_tup_read + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = t.relid) as rows
         from pg_stat_user_tables as t where relname <> all(?) and relname not like '%history'""";
 
-    /** Creates an insert that copies a row under new ids, and makes up the required values if the table is empty. */
+    /** Creates an insert that copies the newest row under new ids, and makes up the required values if the table is empty. */
     private static final String FILL = """
         select format('insert into %1$s (%2$s) select %3$s from (select lpad(to_hex(n), 32, ''0'')::uuid as id'
-                      ' from generate_series(1, %4$s) as n) as new left join (table %1$s limit 1) as old on true',
+                      ' from generate_series(1, %4$s) as n) as new left join (select * from %1$s order by age(xmin) limit 1) as old on true',
                       attrelid::regclass, string_agg(quote_ident(attname), ','), string_agg(case
             when atttypid = 'uuid'::regtype or attname in ('key', 'key_hash', 'reference', 'sku') then 'new.id'
             when not attnotnull then format('old.%I', attname)
@@ -50,32 +56,58 @@ class ShopRowsReadIT {
 
     private record Table(String service, String name) {}
 
-    @Test
-    void no_periodic_or_per_order_statement_reads_a_whole_table() throws Exception {
-        try (var rig = Rig.at(Site.ofTest("rows-read")
-                        .with(SharedRig.SLOWER_HEARTBEATS)
-                        .with(Map.of("MESSAGING_RETENTION_INTERVAL", "3s")))
-                .start()) {
-            try (var connection = rig.database().connect("order-service")) {
-                Sql.update(connection, "insert into prices values (gen_random_uuid(), 'book', 'EUR', 100)");
-            }
-            Map<Table, Long> empty = measure(rig);
-            for (Table table : empty.keySet()) {
-                try (var connection = rig.database().connect(table.service());
-                        var statement = connection.createStatement()) {
-                    String insert = Sql.select(connection, FILL, row -> row.text("sql"), ROWS, table.name())
-                            .getFirst();
-                    statement.execute("set statement_timeout = 0; " + insert + "; analyze " + table.name());
-                }
-            }
-            Map<Table, Long> full = measure(rig);
+    private record Insert(Table table, String transaction) {}
 
-            full.forEach((table, rows) ->
-                    System.out.printf("Rows read from %s: %s empty, %s full%n", table.name(), empty.get(table), rows));
-            assertThat(full.get(new Table("order-service", "orders"))).isPositive();
-            assertThat(full)
-                    .allSatisfy((table, rows) ->
-                            assertThat(rows).as(table.name()).isLessThan(2 * empty.get(table) + NOISE));
+    private final List<Insert> inserts = new ArrayList<>();
+
+    @Test
+    void no_periodic_or_per_order_statement_reads_a_whole_table(Rig rig) throws Exception {
+        insert(
+                rig,
+                new Table("order-service", "prices"),
+                "insert into prices values (gen_random_uuid(), 'book', 'EUR', 100)");
+        Map<Table, Long> empty = measure(rig);
+        for (Table table : empty.keySet()) {
+            try (var connection = rig.database().connect(table.service())) {
+                String fill = Sql.select(connection, FILL, row -> row.text("sql"), ROWS, table.name())
+                        .getFirst();
+                insert(rig, table, fill + "; analyze " + table.name());
+            }
+        }
+        Map<Table, Long> full = measure(rig);
+
+        full.forEach((table, rows) ->
+                System.out.printf("Rows read from %s: %s empty, %s full%n", table.name(), empty.get(table), rows));
+        assertThat(full.get(new Table("order-service", "orders"))).isPositive();
+        assertThat(full)
+                .allSatisfy(
+                        (table, rows) -> assertThat(rows).as(table.name()).isLessThan(2 * empty.get(table) + NOISE));
+    }
+
+    private void insert(Rig rig, Table table, String sql) throws SQLException {
+        try (var connection = rig.database().connect(table.service());
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("set statement_timeout = 0; " + sql);
+            inserts.addAll(Sql.select(
+                    connection,
+                    "select pg_current_xact_id()::xid::text as id",
+                    row -> new Insert(table, row.text("id"))));
+            connection.commit();
+        }
+    }
+
+    /** Later classes order without a price list, and their audits would report the copied rows. */
+    @AfterEach
+    void deleteInsertedRows(Rig rig) throws SQLException {
+        for (Insert insert : inserts) {
+            String table = insert.table().name();
+            try (var connection = rig.database().connect(insert.table().service());
+                    var statement = connection.createStatement()) {
+                statement.execute("set statement_timeout = 0");
+                statement.execute("delete from %s where xmin = '%s'".formatted(table, insert.transaction()));
+                statement.execute("vacuum analyze " + table);
+            }
         }
     }
 

@@ -22,8 +22,14 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     /** For the class that must know every order that there is. */
     public static final int FIRST = 0;
 
+    /** For the class that needs nearly empty tables. */
+    public static final int SECOND = 1;
+
     /** For the class that ends every service as it should be: what they have loaded is written down then, and later starts are cheaper. */
-    public static final int EARLY = 1;
+    public static final int EARLY = 2;
+
+    /** For the class after which every audit must allow more duplicate emails. */
+    public static final int LAST_AUDITED = Integer.MAX_VALUE - 4;
 
     /** For the class after which whatever compares what was said with what was handled finds something. */
     public static final int AFTER_AUDITS = Integer.MAX_VALUE - 3;
@@ -40,6 +46,12 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
     /** For most of their long lives these services do nothing else. */
     public static final Map<String, String> SLOWER_HEARTBEATS =
             Map.of("MESSAGING_REGISTRY_INTERVAL", "1500ms", "MESSAGING_REGISTRY_EXPIRY", "4500ms");
+
+    /** The first shared rig writes the CDS archives. A rig that starts beside it would write the same files again. */
+    public static final Map<String, String> NO_CDS_DUMP = Map.of("_JAVA_OPTIONS", "-XX:-AutoCreateSharedArchive");
+
+    /** ShopRowsReadIT counts the rows that the cleanup reads, so it must run during that test. */
+    private static final Map<String, String> FREQUENT_CLEANUP = Map.of("MESSAGING_RETENTION_INTERVAL", "3s");
 
     /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */
     private static final Map<String, String> RARE_REBINDING = Map.of("MESSAGING_BINDINGS_INTERVAL", "1h");
@@ -110,6 +122,7 @@ public final class SharedRig implements ParameterResolver, TestWatcher, AfterAll
                         name -> Rig.at(Site.ofTest(name)
                                         .with(SLOWER_HEARTBEATS)
                                         .with(RARE_REBINDING)
+                                        .with(name.equals("second") ? NO_CDS_DUMP : FREQUENT_CLEANUP)
                                         .with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
