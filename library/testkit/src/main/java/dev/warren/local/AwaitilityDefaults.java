@@ -27,6 +27,8 @@ public final class AwaitilityDefaults implements Extension {
         try {
             Class<?> awaitility = Class.forName("org.awaitility.Awaitility");
             awaitility.getMethod("setDefaultTimeout", Duration.class).invoke(null, Await.LIMIT);
+            // By default, a wait fails for an uncaught exception of any thread, which may belong to another test.
+            awaitility.getMethod("doNotCatchUncaughtExceptionsByDefault").invoke(null);
             // A long wait polls less often, so that it leaves the processor to the awaited work.
             UnaryOperator<Duration> next = last -> Duration.ofMillis(Math.clamp(last.toMillis() + 10, 100, 400));
             String intervals = "org.awaitility.pollinterval.";
