@@ -18,11 +18,12 @@ class SharedBrokerUsersIT {
             RabbitAdmin admin = running.admin();
             admin.putUser(user, password, "management");
             try (var tested = new TestSurroundings(vhost -> """
-                    {"users": [{"name": "%s", "tags": "management"}],
+                    {"users": [{"name": "%s", "password": "replaced", "tags": "management"}],
                      "queues": [{"name": "inbox", "vhost": "%s", "durable": true, "auto_delete": false, "arguments": {}}]}""".formatted(user, vhost))) {
                 assertThat(tested.waiting("inbox")).isZero();
-                assertThat(admin.get("users/" + user).path("password_hash").asText())
-                        .isNotEmpty();
+                assertThat(new RabbitAdmin(admin.uri(), user, password).admitsUs())
+                        .as("the user can log in with its original password")
+                        .isTrue();
             } finally {
                 admin.deleteUser(user);
             }
