@@ -32,7 +32,7 @@ class BackgroundJobsIT {
         Sql.transact(workshop.database, blocker -> {
             Sql.update(blocker, "lock table warren_sagas");
             await().until(() -> !workshop.texts(
-                            "select pid from pg_locks where not granted and relation = 'warren_sagas'::regclass")
+                            "select pid from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database() and relation = 'warren_sagas'::regclass")
                     .isEmpty());
 
             warren.transact(it -> warren.publishAt(Instant.now(), it, new Note("sent by the sweep")));

@@ -211,7 +211,7 @@ class HandlerIsolationIT {
         await().until(() -> workshop.done().contains("delayed"));
         assertThat(warren.health().get("consuming")).asString().contains("stalled", "workshop.job.v1");
         assertThat(warren.health().get("handlers")).asString().contains("timeout is 50ms", "Workshop.pass");
-        assertThat(workshop.texts("select application_name from pg_stat_activity"))
+        assertThat(workshop.texts("select application_name from pg_stat_activity where datname = current_database()"))
                 .anyMatch(it -> it != null && it.endsWith("/ workshop.job.v1"));
         gate.countDown();
         await().until(() -> warren.health().get("consuming").equals("yes"));
