@@ -60,11 +60,16 @@ public final class LocalPostgres implements AutoCloseable {
      * @throws LocalException {@code DATABASE_NOT_STARTED} with the end of its log; then no process of it is left
      */
     public synchronized LocalPostgres start(int port) {
+        return start(port, "");
+    }
+
+    /** @param overrides lines of {@code postgresql.conf} that replace the usual settings */
+    synchronized LocalPostgres start(int port, String overrides) {
         if (isRunning()) {
             return this;
         }
         PostgresBinaries binaries = PostgresBinaries.unpackedIn(programs);
-        data.prepare(binaries, state.password(), port);
+        data.prepare(binaries, state.password(), port, overrides);
         remember(port, null);
         // A starting server is either working, for example on crash recovery, or exits, which pg_ctl notices at once.
         String timeout = Long.toString(StartupWait.LONGEST.toSeconds());
@@ -197,6 +202,10 @@ public final class LocalPostgres implements AutoCloseable {
         other.state = new LocalPostgresState(state.password(), 0, null);
         other.remember(0, null);
         return other;
+    }
+
+    Path folder() {
+        return folder;
     }
 
     Path dataFolder() {

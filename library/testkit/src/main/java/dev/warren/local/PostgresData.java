@@ -23,7 +23,7 @@ record PostgresData(Path folder) {
      *
      * @throws LocalException {@code DATABASE_VERSION} when the data is of another major version
      */
-    void prepare(PostgresBinaries binaries, String password, int port) {
+    void prepare(PostgresBinaries binaries, String password, int port, String overrides) {
         Path version = path().resolve("PG_VERSION");
         if (!Files.exists(version)) {
             initialize(binaries, password);
@@ -36,7 +36,7 @@ record PostgresData(Path folder) {
         }
         PrivateFile.write(
                 folder.resolve("warren.conf"),
-                settings(port) + Certificates.of(folder).map(this::encryption).orElse(""));
+                settings(port) + Certificates.of(folder).map(this::encryption).orElse("") + overrides);
     }
 
     private static String settings(int port) {

@@ -30,6 +30,12 @@ final class SharedPostgres {
 
     /** @param timeout how long the server may take to respond */
     SharedPostgres(Duration timeout, Consumer<String> report) {
+        this(null, timeout, report);
+    }
+
+    /** @param server a running server to use for as long as it works */
+    SharedPostgres(@Nullable LocalPostgres server, Duration timeout, Consumer<String> report) {
+        this.server = server;
         this.timeout = timeout;
         this.report = report;
     }
@@ -41,7 +47,7 @@ final class SharedPostgres {
                         + " (%s), and is replaced. Tests that were running then may have failed for this reason.")
                 .formatted(LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.SECONDS), it)));
         if (server == null || fault.isPresent()) {
-            server = start();
+            server = start("");
         }
         return server;
     }
@@ -61,7 +67,8 @@ final class SharedPostgres {
         }
     }
 
-    private static LocalPostgres start() {
+    /** Starts a server that is stopped and deleted when this JVM exits. */
+    static LocalPostgres start(String overrides) {
         TestFolders.sweep();
         Path folder = TestFolders.create("postgres");
         LocalPostgres started = LocalPostgres.in(folder, TestFolders.postgresPrograms());
@@ -70,6 +77,6 @@ final class SharedPostgres {
             started.stopImmediately();
             Folders.delete(folder);
         });
-        return started.start(Ports.anyFree());
+        return started.start(Ports.anyFree(), overrides);
     }
 }

@@ -4,12 +4,14 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An empty database on a real PostgreSQL server that all tests in this JVM share. The server is stopped and its data is
@@ -25,7 +27,8 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public record TestDatabase(String name, String jdbcUrl, String user, String owner, String password) {
     private static final AtomicInteger NEXT = new AtomicInteger();
-    private static final SharedPostgres SERVER = new SharedPostgres(Duration.ofMinutes(1), System.err::println);
+    private static final @Nullable LocalPostgres OF_BUILD = BuildPostgres.find(System.getenv());
+    static final SharedPostgres SERVER = new SharedPostgres(OF_BUILD, Duration.ofMinutes(1), System.err::println);
 
     /**
      * Creates a database and its two roles. The first call in a JVM starts the server, which blocks for about two
@@ -33,20 +36,36 @@ public record TestDatabase(String name, String jdbcUrl, String user, String owne
      */
     public static TestDatabase fresh() {
         LocalPostgres server = SERVER.get();
-        String name = "test_" + NEXT.incrementAndGet();
-        String password = Secrets.newPassword();
-        String owner = name + "_owner";
-        server.createDatabase(name, new DatabaseRole(owner, password), new DatabaseRole(name, password));
-        CreatedDatabases.add(server, name);
-        try (var connection = server.connectAsSuperuser("postgres");
-                var statement = connection.createStatement()) {
-            // Otherwise a service reports it as restored on a virtual host that an earlier test has used.
-            statement.execute("alter database %s set warren.disposable = on".formatted(name));
+        TestDatabase database = named(server);
+        OwnedDatabase owned = database.owned();
+        server.createDatabase(owned.name(), owned.owner(), owned.application());
+        CreatedDatabases.add(server, database.name());
+        try (var connection = server.connectAsSuperuser("postgres")) {
+            database.markDisposable(connection);
         } catch (SQLException e) {
             throw new LocalException(
-                    "DATABASE_NOT_CREATED", "could not configure database %s: %s".formatted(name, e.getMessage()), e);
+                    "DATABASE_NOT_CREATED",
+                    "could not configure database %s: %s".formatted(database.name(), e.getMessage()),
+                    e);
         }
-        return new TestDatabase(name, server.jdbcUrl(name), name, owner, password);
+        return database;
+    }
+
+    /** Chooses the names and the password of a database that does not exist yet. */
+    static TestDatabase named(LocalPostgres server) {
+        String name = server == OF_BUILD ? BuildPostgres.newDatabaseName() : "test_" + NEXT.incrementAndGet();
+        return new TestDatabase(name, server.jdbcUrl(name), name, name + "_owner", Secrets.newPassword());
+    }
+
+    OwnedDatabase owned() {
+        return new OwnedDatabase(name, new DatabaseRole(owner, password), new DatabaseRole(user, password));
+    }
+
+    /** Otherwise a service reports the database as restored on a virtual host that an earlier test has used. */
+    void markDisposable(Connection superuser) throws SQLException {
+        try (var statement = superuser.createStatement()) {
+            statement.execute("alter database %s set warren.disposable = on".formatted(name));
+        }
     }
 
     /** Returns the configuration properties that connect a service and its migrations to this database. */

@@ -12,14 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
  * Runs a Maven build with the programs and brokers that its tests need. It installs missing programs where that is
- * allowed, starts one broker for each {@link RabbitRelease}, and stops them however the build ends. What is unavailable
- * is reported as {@code LEFT OUT} before and after the build, and is a failure where {@code CI} is true. With the system
- * property {@code warren.test.broker-only=true}, it needs only one broker of any version.
+ * allowed, starts one broker for each {@link RabbitRelease} and one PostgreSQL server, and stops them however the build
+ * ends. What is unavailable is reported as {@code LEFT OUT} before and after the build, and is a failure where
+ * {@code CI} is true. With the system property {@code warren.test.broker-only=true}, it needs only one broker of any
+ * version.
  */
 @API(status = INTERNAL)
 public final class WithTestBroker {
@@ -65,24 +67,29 @@ public final class WithTestBroker {
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(build)).inheritIO();
         Map<String, String> environment = builder.environment();
         current.ifPresent(installation -> environment.put("PATH", pathWith(installation)));
+        List<Supplier<Map<String, String>>> servers = new ArrayList<>();
+        if (!environment.containsKey(BuildPostgres.VARIABLE)) {
+            servers.add(BuildPostgres::start);
+        }
         if (System.getenv("WARREN_TEST_AMQP_URI") != null) {
             if (current.isPresent()) {
                 checkSelectedBroker(leftOut);
             }
         } else if (current.isPresent()) {
-            environment.putAll(share(TestBroker.start(current.get()), MAIN, "All tests share one broker"));
+            servers.add(() -> share(TestBroker.start(current.get()), MAIN, "All tests share one broker"));
         } else if (!missing.contains(TestTool.RABBITMQ) || Docker.maybeThere() || Ports.answers(5672)) {
-            environment.putAll(share(TestBroker.get(), MAIN, "All tests share one broker"));
+            servers.add(() -> share(TestBroker.get(), MAIN, "All tests share one broker"));
         } else {
             builder.command().add("-DskipITs");
             leftOut.add("LEFT OUT: all integration tests (*IT), because no broker was found. Start Docker, or set "
                     + "WARREN_TEST_AMQP_URI to a running broker");
         }
-        environment.put(TestBroker.WATCHED, String.valueOf(TestBroker.isWatched()));
         oldest.ifPresent(installation -> {
-            environment.putAll(share(TestBroker.start(installation), OLDEST, "The main integration tests run again"));
+            servers.add(() -> share(TestBroker.start(installation), OLDEST, "The main integration tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
         });
+        Together.ask(servers.size(), index -> servers.get(index).get()).forEach(environment::putAll);
+        environment.put(TestBroker.WATCHED, String.valueOf(TestBroker.isWatched()));
         leftOut.forEach(System.out::println);
         try {
             Process child = builder.start();

@@ -16,8 +16,8 @@ class SharedPostgresIT {
 
     @Test
     void a_server_that_has_exited_is_reported_once_and_replaced() throws SQLException {
-        var shared = new SharedPostgres(Await.LIMIT, reports::add);
-        LocalPostgres first = shared.get();
+        LocalPostgres first = SharedPostgres.start("");
+        var shared = new SharedPostgres(first, Await.LIMIT, reports::add);
         assertThat(shared.get()).isSameAs(first);
         assertThat(reports).isEmpty();
 
