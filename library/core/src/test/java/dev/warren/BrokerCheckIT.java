@@ -41,7 +41,7 @@ class BrokerCheckIT {
 
     @BeforeEach
     void open() throws Exception {
-        workshop = new Workshop();
+        workshop = Workshop.unmigrated();
         admin = workshop.vhost.admin();
         vhost = workshop.vhost.name();
         broker = admin.connections(workshop.vhost.host(), workshop.vhost.port(), vhost);

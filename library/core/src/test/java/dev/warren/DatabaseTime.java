@@ -1,7 +1,7 @@
 package dev.warren;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.TestDatabase;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class DatabaseTime {
 
     /** Returns the pool of a new database whose clock can be set. It starts at the real time. */
     static HikariDataSource settable() throws SQLException {
-        var pool = (HikariDataSource) TestDatabase.fresh().pool();
+        var pool = Migrated.pool();
         pool.setConnectionInitSql("set search_path = public, pg_catalog");
         Sql.transact(pool, it -> Sql.update(it, FUNCTIONS));
         return pool;

@@ -27,7 +27,7 @@ class InstanceMetersIT {
     private final MeterRegistry shared = new CompositeMeterRegistry().add(meters);
 
     @AutoClose
-    private final Workshop north = new Workshop();
+    private final Workshop north = Workshop.unmigrated();
 
     InstanceMetersIT() throws SQLException {}
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class LaterIT {
 
     private record Heard(Object event, Instant at) {}
 
-    private final DataSource books = TestDatabase.fresh().pool();
+    private final DataSource books = Migrated.pool();
     private final List<Heard> consumed = new CopyOnWriteArrayList<>();
 
     @AutoClose

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MigrationsOnlyIT {
     @AutoClose
-    private final Workshop workshop = new Workshop();
+    private final Workshop workshop = Workshop.unmigrated();
 
     @TempDir
     private Path folder;

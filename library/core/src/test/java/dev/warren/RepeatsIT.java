@@ -7,9 +7,9 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Traces;
@@ -36,7 +36,7 @@ class RepeatsIT {
     @Event("garden.mowed.v1")
     record Mowed(Instant at) {}
 
-    private final DataSource database = TestDatabase.fresh().pool();
+    private final DataSource database = Migrated.pool();
     private final Instant tomorrow = Instant.now().truncatedTo(SECONDS).plus(1, DAYS);
 
     @AutoClose

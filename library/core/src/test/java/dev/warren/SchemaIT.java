@@ -44,7 +44,7 @@ class SchemaIT {
                             .timeout(Duration.ofHours(1)));
 
     @AutoClose
-    private final Workshop workshop = new Workshop();
+    private final Workshop workshop = Workshop.unmigrated();
 
     SchemaIT() throws SQLException {
         workshop.execute("create schema tenant; create table tenant.done (position serial, name text unique)");

@@ -26,7 +26,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Warren's tables beside those of another service and of the application. */
 class SharedTablesIT {
     @AutoClose
-    private final Workshop workshop = new Workshop();
+    private final Workshop workshop = Workshop.unmigrated();
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
 

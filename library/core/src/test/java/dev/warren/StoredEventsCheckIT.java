@@ -34,7 +34,7 @@ class StoredEventsCheckIT {
 
     @BeforeEach
     void open() throws Exception {
-        workshop = new Workshop();
+        workshop = Workshop.unmigrated();
     }
 
     @AfterEach

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 /** Transactions that are not on Warren's tables, and the two supported ways to separate tenants. */
 class TenantsIT {
     @AutoClose
-    private final Workshop north = new Workshop();
+    private final Workshop north = Workshop.unmigrated();
 
     @AutoClose
-    private final Workshop south = new Workshop();
+    private final Workshop south = Workshop.unmigrated();
 
     TenantsIT() throws SQLException {}
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.saga.Trips;
@@ -43,10 +43,9 @@ final class Warehouse implements AutoCloseable {
     }
 
     HikariDataSource newDatabase() throws Exception {
-        var pool = add((HikariDataSource) TestDatabase.fresh().pool());
+        var pool = add(Migrated.pool());
         pool.setMinimumIdle(0);
-        String tables = Tables.script("0") + "create table done (position serial, name text)";
-        Sql.transact(pool, it -> Sql.update(it, tables));
+        Sql.transact(pool, it -> Sql.update(it, "create table done (position serial, name text)"));
         return pool;
     }
 

@@ -7,6 +7,7 @@ import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
@@ -37,13 +38,18 @@ final class Workshop implements AutoCloseable {
     private final List<Warren> instances = new ArrayList<>();
 
     Workshop() throws SQLException {
-        this((HikariDataSource) TestDatabase.fresh().pool());
+        this(Migrated.pool());
     }
 
-    /** @param database the pool of an empty database, which is closed together with the workshop */
+    /** @param database the pool of a new database, which is closed together with the workshop */
     Workshop(HikariDataSource database) throws SQLException {
         this.database = database;
         execute("create table done (position serial, name text unique)");
+    }
+
+    /** For a test that needs a database without Warren's tables. */
+    static Workshop unmigrated() throws SQLException {
+        return new Workshop((HikariDataSource) TestDatabase.fresh().pool());
     }
 
     WarrenBuilder service() {

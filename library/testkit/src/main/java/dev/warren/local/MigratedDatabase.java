@@ -26,9 +26,18 @@ public final class MigratedDatabase extends HikariDataSource implements BeforeEa
                 end loop;
             end $$""";
 
-    private final TestDatabase database = TestDatabase.fresh();
+    private static final DatabaseTemplate TEMPLATE = new DatabaseTemplate(MigratedDatabase::migrate);
+
+    private final TestDatabase database = TEMPLATE.copy();
 
     public MigratedDatabase() {
+        setJdbcUrl(database.jdbcUrl());
+        setUsername(database.user());
+        setPassword(database.password());
+        setMinimumIdle(0);
+    }
+
+    private static void migrate(TestDatabase database) {
         Flyway.configure()
                 // An index that is made concurrently would wait for ever for the transaction that holds the lock.
                 .configuration(Map.of("flyway.postgresql.transactional.lock", "false"))
@@ -36,10 +45,6 @@ public final class MigratedDatabase extends HikariDataSource implements BeforeEa
                 .locations("classpath:db/migration")
                 .load()
                 .migrate();
-        setJdbcUrl(database.jdbcUrl());
-        setUsername(database.user());
-        setPassword(database.password());
-        setMinimumIdle(0);
     }
 
     @Override

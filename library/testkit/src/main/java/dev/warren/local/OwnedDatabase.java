@@ -28,6 +28,16 @@ record OwnedDatabase(String name, DatabaseRole owner, DatabaseRole application) 
         }
     }
 
+    /** By a superuser, connected to another database. The copied objects keep their owner. */
+    void createFrom(String template, Connection connection) throws SQLException {
+        try (Statement sql = connection.createStatement()) {
+            login(sql, owner);
+            login(sql, application);
+            sql.execute("create database %s template %s"
+                    .formatted(sql.enquoteIdentifier(name, true), sql.enquoteIdentifier(template, true)));
+        }
+    }
+
     /** By a superuser, connected to this database. */
     void grant(Connection connection) throws SQLException {
         try (Statement sql = connection.createStatement()) {

@@ -1,10 +1,8 @@
 package dev.warren.messaging.database;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.TestDatabase;
 import java.sql.SQLException;
 import java.util.List;
-import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A database with the runtime's tables, past the runtime. */
@@ -14,18 +12,13 @@ public final class RuntimeTables implements AutoCloseable {
     private final PGSimpleDataSource owners = new PGSimpleDataSource();
 
     public RuntimeTables() {
-        var fresh = TestDatabase.fresh();
+        var fresh = Migrated.database();
         database.setJdbcUrl(fresh.jdbcUrl());
         database.setUsername(fresh.user());
         database.setPassword(fresh.password());
         owners.setUrl(fresh.jdbcUrl());
         owners.setUser(fresh.owner());
         owners.setPassword(fresh.password());
-        Flyway.configure()
-                .dataSource(owners)
-                .locations("classpath:db/messaging")
-                .load()
-                .migrate();
     }
 
     public long count(String rows) throws SQLException {

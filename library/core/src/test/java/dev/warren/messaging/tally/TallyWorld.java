@@ -7,10 +7,10 @@ import com.fasterxml.uuid.Generators;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
+import dev.warren.messaging.database.Migrated;
 import dev.warren.messaging.events.EventMessages;
 import dev.warren.messaging.events.Message;
 import dev.warren.messaging.tally.TallyEvent.Asked;
@@ -77,7 +77,7 @@ public final class TallyWorld implements AutoCloseable {
                 admin.user(),
                 admin.password(),
                 admin.uri().toString(),
-                Surroundings.jdbcUrl(TestDatabase.fresh()));
+                Surroundings.jdbcUrl(Migrated.withTallies()));
         books = new Books(surroundings);
         wire = new Wire(surroundings);
         importDefinitions();
