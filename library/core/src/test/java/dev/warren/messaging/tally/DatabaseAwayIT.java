@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.local.TestDatabase;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.tally.TallyInput.Add;
 import dev.warren.messaging.tally.TallyService.Setup;
@@ -18,8 +19,9 @@ class DatabaseAwayIT {
 
     private final UUID tally = TallyWorld.aTally();
 
+    /** Without tables, so that a service has migrations to apply when its database returns. */
     @AutoClose
-    private final TallyWorld world = new TallyWorld();
+    private final TallyWorld world = new TallyWorld(TestDatabase.fresh());
 
     @AutoClose
     private final Doorway door = world.surroundings.databaseDoor();

@@ -7,6 +7,7 @@ import com.fasterxml.uuid.Generators;
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
 import dev.warren.messaging.Participant;
 import dev.warren.messaging.PublishedEvent;
@@ -52,21 +53,31 @@ public final class TallyWorld implements AutoCloseable {
 
     /** On the broker that all tests share. */
     public TallyWorld() {
-        this(TestBroker.freshVhost());
+        this(Migrated.withTallies());
     }
 
-    private TallyWorld(TestVhost vhost) {
+    public TallyWorld(TestDatabase database) {
+        this(TestBroker.freshVhost(), database);
+    }
+
+    private TallyWorld(TestVhost vhost, TestDatabase database) {
         // Without a journal what is said can be unroutable.
-        this(vhost.admin(), vhost.host(), vhost.port(), vhost.name(), Set.of(COUNTED), vhost::close);
+        this(vhost.admin(), vhost.host(), vhost.port(), vhost.name(), Set.of(COUNTED), database, vhost::close);
     }
 
     /** On a broker that the test may stop. */
     TallyWorld(RabbitNode node) {
-        this(node.admin(), "127.0.0.1", node.amqpPort(), node.vhost(), Set.of(), () -> {});
+        this(node.admin(), "127.0.0.1", node.amqpPort(), node.vhost(), Set.of(), Migrated.withTallies(), () -> {});
     }
 
     private TallyWorld(
-            RabbitAdmin admin, String host, int port, String vhost, Set<String> notInJournal, Runnable cleanup) {
+            RabbitAdmin admin,
+            String host,
+            int port,
+            String vhost,
+            Set<String> notInJournal,
+            TestDatabase database,
+            Runnable cleanup) {
         this.admin = admin;
         this.notInJournal = notInJournal;
         this.cleanup = cleanup;
@@ -77,7 +88,7 @@ public final class TallyWorld implements AutoCloseable {
                 admin.user(),
                 admin.password(),
                 admin.uri().toString(),
-                Surroundings.jdbcUrl(Migrated.withTallies()));
+                Surroundings.jdbcUrl(database));
         books = new Books(surroundings);
         wire = new Wire(surroundings);
         importDefinitions();
