@@ -101,7 +101,11 @@ class ReleasedDeliveriesIT {
                 .publishes(Signed.class, Scanned.class, Job.class)
                 .saga(ORDER)
                 .saga(PARCEL)
-                .on(Job.class, (job, transaction) -> done(transaction, "job in attempt " + transaction.message().attempt()))
+                .on(
+                        Job.class,
+                        (job, transaction) -> done(
+                                transaction,
+                                "job in attempt " + transaction.message().attempt()))
                 .retries(Job.class, Retries.times(3, ofSeconds(45)))
                 .on(Scanned.class, (scanned, transaction) -> done(transaction, "stop " + scanned.stop()))
                 .on(Ended.class, (ended, transaction) -> done(transaction, "order " + ended.order() + " ended"));

@@ -11,7 +11,6 @@ import io.micronaut.context.env.PropertySource.PropertyConvention;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service does not start with a setting that it cannot use or does not know, and says which, what it was, and what is allowed. */
-@Tag("slow")
 class SettingsTest {
 
     private static final String TIME = "must be a whole number with its unit (250ms, 30s, 5m, 12h, 90d)";

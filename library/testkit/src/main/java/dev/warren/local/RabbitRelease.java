@@ -21,7 +21,7 @@ record RabbitRelease(String series, Path cache) {
     /** The broker of all integration tests. */
     static final RabbitRelease CURRENT = new RabbitRelease("4.2", USER_CACHE);
 
-    /** The oldest supported series, on which the main integration tests run again. */
+    /** The oldest supported series, on which the tests with the tag {@code broker-version} run again. */
     static final RabbitRelease OLDEST = new RabbitRelease("3.10", USER_CACHE);
 
     private static final String INSTALL = """

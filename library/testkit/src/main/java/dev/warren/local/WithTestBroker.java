@@ -85,7 +85,7 @@ public final class WithTestBroker {
                     + "WARREN_TEST_AMQP_URI to a running broker");
         }
         oldest.ifPresent(installation -> {
-            servers.add(() -> share(TestBroker.start(installation), OLDEST, "The main integration tests run again"));
+            servers.add(() -> share(TestBroker.start(installation), OLDEST, "Version-dependent tests run again"));
             environment.put(OLDEST + "PATH", pathWith(installation));
         });
         Together.ask(servers.size(), index -> servers.get(index).get()).forEach(environment::putAll);

@@ -66,7 +66,7 @@ class ShippedBrokerTest {
     void the_manual_names_the_tested_series() {
         assertThat(PROJECT.resolve("docs/operations/deployment.md"))
                 .content()
-                .contains("The tests run on %s, and the main ones also on %s."
+                .contains("The tests run on %s, and those that depend on the version also on %s."
                         .formatted(RabbitRelease.CURRENT, RabbitRelease.OLDEST.series()));
     }
 

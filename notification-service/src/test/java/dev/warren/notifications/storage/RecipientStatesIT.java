@@ -231,7 +231,10 @@ class RecipientStatesIT {
     }
 
     private static boolean somebodyWaitsForALock() throws SQLException {
-        return !Sql.select(DATABASE, "select 1 from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()", row -> true)
+        return !Sql.select(
+                        DATABASE,
+                        "select 1 from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()",
+                        row -> true)
                 .isEmpty();
     }
 }

@@ -159,7 +159,10 @@ class AccountBatchesIT {
     }
 
     private static boolean somebodyWaits(Connection witness) throws SQLException {
-        return !Sql.select(witness, "select 1 from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()", row -> true)
+        return !Sql.select(
+                        witness,
+                        "select 1 from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()",
+                        row -> true)
                 .isEmpty();
     }
 

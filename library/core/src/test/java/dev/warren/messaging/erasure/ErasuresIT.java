@@ -101,7 +101,8 @@ class ErasuresIT {
             storing.setAutoCommit(false);
             erasures.holdOff(storing);
             var erasing = CompletableFuture.runAsync(this::eraseAda, Thread::startVirtualThread);
-            await().until(() -> tables.texts("select 'waits' from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()")
+            await().until(() -> tables.texts(
+                            "select 'waits' from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()")
                     .contains("waits"));
             letter(storing, "stored meanwhile", "person.v1", "", ada.toString());
             storing.commit();

@@ -94,9 +94,8 @@ class RollingReleaseIT {
 
     /** Clients order at the gateway and at the instance that stays: before the step, during it and once after it. */
     private void orderDuring(Duration pause, ServiceProcess staying, Runnable step) {
-        List<Edge> edges = LONG
-                ? List.of(gateway, gateway, staying.edge(), staying.edge())
-                : List.of(gateway, staying.edge());
+        List<Edge> edges =
+                LONG ? List.of(gateway, gateway, staying.edge(), staying.edge()) : List.of(gateway, staying.edge());
         var isOver = new AtomicBoolean();
         Stream<Runnable> clients = edges.stream().map(edge -> () -> {
             for (int i = 0; i < MAX_ORDERS && !isOver.get(); i++) {

@@ -49,7 +49,8 @@ public final class WarmShop implements AutoCloseable {
     }
 
     private static Process launch(Service service) throws IOException {
-        try (var jar = new JarFile(service.program(new Home(Path.of("../.."))).built().toFile())) {
+        try (var jar =
+                new JarFile(service.program(new Home(Path.of("../.."))).built().toFile())) {
             var builder = new ProcessBuilder(Jvm.brief(
                     "-Xmx256m",
                     "--enable-native-access=ALL-UNNAMED",
@@ -76,8 +77,8 @@ public final class WarmShop implements AutoCloseable {
         database.ensure(Service.ALL, null, undo);
         undo.keepAll();
         broker().createVhost(vhost);
-        broker().importDefinitions(
-                Definitions.withPasswords(SystemTopology.definitions(vhost, SystemTopology.SERVICES), home::secret));
+        broker().importDefinitions(Definitions.withPasswords(
+                SystemTopology.definitions(vhost, SystemTopology.SERVICES), home::secret));
 
         var ports = new HashMap<Service, Integer>();
         for (Service service : Service.ALL) {
@@ -128,7 +129,9 @@ public final class WarmShop implements AutoCloseable {
     }
 
     private List<Service> started() {
-        return Service.ALL.stream().filter(it -> Files.exists(variablesFile(it))).toList();
+        return Service.ALL.stream()
+                .filter(it -> Files.exists(variablesFile(it)))
+                .toList();
     }
 
     private void signal(Service service) throws IOException {

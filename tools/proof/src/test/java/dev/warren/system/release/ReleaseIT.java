@@ -284,7 +284,13 @@ class ReleaseIT {
     private static Command.Outcome run(String... words) {
         return new Command(
                         List.of(words),
-                        Map.of("GNUPGHOME", folder.resolve("keys").toString(), "MAVEN_GPG_PASSPHRASE", PASSPHRASE, "WARREN_TEST_REUSE_CLASSES", Boolean.toString(!Boolean.getBoolean("warren.long"))))
+                        Map.of(
+                                "GNUPGHOME",
+                                folder.resolve("keys").toString(),
+                                "MAVEN_GPG_PASSPHRASE",
+                                PASSPHRASE,
+                                "WARREN_TEST_REUSE_CLASSES",
+                                Boolean.toString(!Boolean.getBoolean("warren.long"))))
                 .run();
     }
 }

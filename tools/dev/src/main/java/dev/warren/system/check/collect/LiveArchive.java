@@ -170,9 +170,8 @@ final class LiveArchive implements Archive {
 
     /** Only the rows of the users who placed these orders, and of all orders of those users. */
     Books booksOfCustomers(Set<UUID> placed) {
-        Set<UUID> users = select(Order.class, "id", placed).stream()
-                .map(Order::userId)
-                .collect(Collectors.toSet());
+        Set<UUID> users =
+                select(Order.class, "id", placed).stream().map(Order::userId).collect(Collectors.toSet());
         List<Order> orders = select(Order.class, "user_id", users);
         Set<UUID> ids = orders.stream().map(Order::id).collect(Collectors.toSet());
         var ledger = new ArrayList<>(select(Entry.class, ORDER_OF_KEY + "::uuid", ids));
