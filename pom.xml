@@ -930,7 +930,7 @@
             <id>quick</id>
             <properties>
                 <excludedGroups>slow</excludedGroups>
-                <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1</test.flags>
+                <test.flags>-Dwarren.test.quick=true -Djqwik.tries.default=1000 -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.flags>
             </properties>
         </profile>
         <profile>

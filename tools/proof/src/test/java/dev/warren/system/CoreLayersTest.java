@@ -16,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table of the core's packages in the manual is the definition of its layers. */
+@Tag("slow")
 class CoreLayersTest {
     private static final String ROOT = Warren.class.getPackageName();
     private static final Pattern ROW = Pattern.compile("(?m)^\\| \\w+ \\| `([a-z.]+)` \\|");

@@ -15,9 +15,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Whatever somebody publishes is an event or refused as none: anything else that is thrown would be taken for a failure of the service. */
+@Tag("slow")
 class AnyMessageTest {
 
     private static final String STRUCTURED =

@@ -17,9 +17,11 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 /** Whatever is heard in whatever order, with clocks that are wrong and messages that come late. */
+@Tag("slow")
 class AnyBeatsTest {
 
     private static final Instant START = Instant.parse("2025-12-18T07:30:00Z");

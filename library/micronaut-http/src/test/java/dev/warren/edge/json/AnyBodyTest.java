@@ -16,9 +16,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** However a body is mangled, it is read or refused, and its refusal is short and names nothing of ours. */
+@Tag("slow")
 class AnyBodyTest {
 
     private static final String GOOD = "{\"name\":\"Ada\",\"items\":[{\"sku\":\"a\",\"quantity\":1}],\"fragile\":false,"

@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever comes in on a connection, it is answered as every request is, or hung up on, and never our failure. */
 @MicronautTest(transactional = false)
+@Tag("slow")
 class AnyRequestTest {
 
     private static final String END = "Host: x\r\nConnection: close\r\n";

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledForJreRange(minVersion = 25)
+@Tag("slow")
 class AotCacheTest {
     private static final List<String> JVM_FLAGS = List.of("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
 

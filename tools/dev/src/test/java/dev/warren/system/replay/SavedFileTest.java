@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A recorded flow that somebody has opened and saved again is the same flow, or the line and the reason are told. */
+@Tag("slow")
 class SavedFileTest {
 
     private static final String FLOW = Flow.all().getFirst().events().stream()

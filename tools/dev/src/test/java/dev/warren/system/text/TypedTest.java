@@ -7,12 +7,14 @@ import dev.warren.local.TestSeed;
 import java.time.Instant;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 /** Ids and times are understood as people paste them, or refused with an example. */
+@Tag("slow")
 class TypedTest {
 
     private static final UUID ID = UUID.fromString("019df200-5000-73c0-a4ea-6bb657efb7f0");

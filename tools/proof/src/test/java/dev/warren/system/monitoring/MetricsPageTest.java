@@ -11,9 +11,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the pages with the source, which also has the metrics that no service of the shop reports. */
+@Tag("slow")
 class MetricsPageTest {
 
     private static final Pattern METER = Pattern.compile(

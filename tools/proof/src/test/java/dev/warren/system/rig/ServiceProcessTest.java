@@ -16,10 +16,12 @@ import java.util.concurrent.Semaphore;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the rig treats a process that is still running when its stop limit expires. */
+@Tag("slow")
 class ServiceProcessTest {
 
     private static final int TERMINATED = 143;
