@@ -239,6 +239,8 @@
             <id>examples</id>
             <properties>
                 <test.examples>true</test.examples>
+                <!-- Beside the load of other modules, a shop does not start within its two minutes. -->
+                <test.alone>true</test.alone>
             </properties>
             <dependencies>
                 <dependency>

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -36,6 +37,7 @@ import org.opentest4j.TestAbortedException;
  */
 @Tag("slow")
 @Order(1)
+@ResourceLock("heavy load")
 class ConformanceIT {
 
     private static final long SEED = TestSeed.of(ConformanceIT.class);

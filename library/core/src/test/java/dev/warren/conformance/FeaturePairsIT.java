@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Where two features meet, both act, and every committed event takes effect once or is visible to an operator.
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * regular expression, and {@code -Dwarren.features} runs the given sets, separated by semicolons.
  */
 @Tag("slow")
-@Order(Integer.MAX_VALUE) // its runs keep both processors busy while the last other classes wait
+@Order(1)
+@ResourceLock("heavy load")
 class FeaturePairsIT {
 
     private static final long SEED = TestSeed.of(FeaturePairsIT.class);
@@ -50,9 +52,9 @@ class FeaturePairsIT {
 
     private final Map<FeatureSet, Future<Duration>> results = new LinkedHashMap<>();
 
-    /** The runs mostly wait, but each takes about twelve of the 300 connections that all test classes share. */
+    /** More runs at once would starve the JVMs that other tests start. */
     private final ExecutorService threads = Executors.newFixedThreadPool(
-            Integer.getInteger("warren.parallel", 8),
+            Integer.getInteger("warren.parallel", 4),
             Thread.ofPlatform().daemon().name("features-", 1).factory());
 
     @TestFactory

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Packages all modules, and then tests them from one queue, the largest first. Maven 3's own builders start a module
- * only after the tests of all its dependencies.
+ * only after the tests of all its dependencies. A module with the property {@code test.alone} comes after the queue.
  */
 @Named("test-queue")
 final class TestQueue implements Builder {
@@ -56,12 +56,18 @@ final class TestQueue implements Builder {
         session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_NEVER);
         try (var threads = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency())) {
             List<? extends Future<?>> runs = StreamSupport.stream(modules.spliterator(), false)
+                    .filter(module -> !runsAlone(module))
                     .sorted(Comparator.comparingLong(
                             it -> -size(new File(it.getProject().getBasedir(), "src/test"))))
                     .map(module -> threads.submit(() -> test(module, session, reactor)))
                     .toList();
             for (Future<?> run : runs) {
                 run.get();
+            }
+            for (ProjectSegment module : modules) {
+                if (runsAlone(module)) {
+                    test(module, session, reactor);
+                }
             }
         } finally {
             session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_AT_END);
@@ -76,6 +82,10 @@ final class TestQueue implements Builder {
         // tools/test-report reads this line.
         LoggerFactory.getLogger(TestQueue.class)
                 .info("Tested {} in {} s", folder, (System.nanoTime() - start) / 1_000_000_000);
+    }
+
+    private static boolean runsAlone(ProjectSegment module) {
+        return module.getProject().getProperties().containsKey("test.alone");
     }
 
     private static long size(File file) {
