@@ -72,6 +72,7 @@
         <test.pages />
         <!-- See AwaitilityDefaults and DatabaseCleanup in the test kit. -->
         <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=dev.warren.local.* -Dwarren.test.awaitility-defaults=true -Dwarren.test.drop-databases=true</test.extensions>
+        <test.on-oldest-broker>broker-version</test.on-oldest-broker>
         <!-- Further flags for each JVM that runs tests. -->
         <test.flags />
         <!-- A commit: the formatter checks only the files that differ from it. -->
@@ -934,6 +935,18 @@
             </properties>
         </profile>
         <profile>
+            <id>long</id>
+            <activation>
+                <property>
+                    <name>warren.long</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <test.on-oldest-broker>!slow</test.on-oldest-broker>
+            </properties>
+        </profile>
+        <profile>
             <!-- ./warren test starts this second broker for a full run. The tests that depend on the broker's version run on it, too. -->
             <id>oldest-broker</id>
             <activation>
@@ -953,7 +966,7 @@
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
-                                    <groups>broker-version</groups>
+                                    <groups>${test.on-oldest-broker}</groups>
                                     <excludedGroups>slow</excludedGroups>
                                     <reportNameSuffix>oldest-broker</reportNameSuffix>
                                     <summaryFile>${project.build.directory}/failsafe-reports/oldest-broker-summary.xml</summaryFile>

@@ -8,15 +8,20 @@
 
     <macrodef name="discard-if-outdated">
         <attribute name="output" />
-        <attribute name="execution" />
+        <attribute name="goal" default="testCompile" />
         <attribute name="scope" />
         <attribute name="classpath" />
         <element name="own-classes" optional="true" />
         <sequential>
             <local name="outdated" />
+            <local name="checked" />
+            <!-- This file does not run in a module's first build, because Ant's plugin would download the test dependencies. -->
+            <condition property="checked" value="@{output}.checked" else="${project.build.directory}/maven-status/maven-compiler-plugin/@{goal}">
+                <available file="@{output}.checked" />
+            </condition>
             <condition property="outdated">
                 <not>
-                    <uptodate targetfile="${project.build.directory}/maven-status/maven-compiler-plugin/@{execution}/createdFiles.lst">
+                    <uptodate targetfile="${checked}">
                         <srcresources>
                             <fileset dir="${here}/.." includes="pom.xml,.mvn/openapi.properties" />
                             <fileset dir="${basedir}" includes="pom.xml" />
@@ -33,16 +38,17 @@
                 </not>
             </condition>
             <delete dir="@{output}" if:set="outdated" />
+            <touch file="@{output}.checked" mkdirs="true" />
         </sequential>
     </macrodef>
 
     <target name="main">
-        <discard-if-outdated output="${project.build.outputDirectory}" execution="compile/default-compile" scope="main" classpath="maven.compile.classpath" />
+        <discard-if-outdated output="${project.build.outputDirectory}" goal="compile" scope="main" classpath="maven.compile.classpath" />
     </target>
 
     <target name="test">
-        <discard-if-outdated output="${project.build.directory}/checked-classes" execution="testCompile/error-prone" scope="main" classpath="maven.compile.classpath" />
-        <discard-if-outdated output="${project.build.testOutputDirectory}" execution="testCompile/default-testCompile" scope="test" classpath="maven.test.classpath">
+        <discard-if-outdated output="${project.build.directory}/checked-classes" scope="main" classpath="maven.compile.classpath" />
+        <discard-if-outdated output="${project.build.testOutputDirectory}" scope="test" classpath="maven.test.classpath">
             <own-classes>
                 <fileset dir="${project.build.outputDirectory}" includes="**/*.class" erroronmissingdir="false" />
             </own-classes>

@@ -7,7 +7,9 @@ import dev.warren.local.fixtures.FixtureTest;
 import dev.warren.local.fixtures.Flow;
 import dev.warren.local.fixtures.Stage.Scene;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
+@Tag("broker-version")
 class FixturesIT extends FixtureTest {
 
     FixturesIT() {

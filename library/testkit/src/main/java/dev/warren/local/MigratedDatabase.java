@@ -28,13 +28,23 @@ public final class MigratedDatabase extends HikariDataSource implements BeforeEa
 
     private static final DatabaseTemplate TEMPLATE = new DatabaseTemplate(MigratedDatabase::migrate);
 
-    private final TestDatabase database = TEMPLATE.copy();
+    private final TestDatabase database = create();
 
     public MigratedDatabase() {
         setJdbcUrl(database.jdbcUrl());
         setUsername(database.user());
         setPassword(database.password());
         setMinimumIdle(0);
+    }
+
+    /** A copy gets the default privileges, and the migrations of other projects may set their own. */
+    private static TestDatabase create() {
+        if (System.getenv(BuildPostgres.VARIABLE) != null) {
+            return TEMPLATE.copy();
+        }
+        TestDatabase database = TestDatabase.fresh();
+        migrate(database);
+        return database;
     }
 
     private static void migrate(TestDatabase database) {

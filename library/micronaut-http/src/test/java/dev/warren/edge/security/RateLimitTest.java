@@ -15,7 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @MicronautTest(transactional = false)
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 @Property(name = "edge.security.secret", value = TestTokens.SECRET)
 @Property(name = "edge.rate-limit.per-second", value = "1")
 @Property(name = "edge.rate-limit.burst", value = "10")
-@Tag("slow")
 class RateLimitTest {
 
     @Inject

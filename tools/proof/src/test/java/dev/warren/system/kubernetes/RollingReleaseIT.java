@@ -48,7 +48,8 @@ class RollingReleaseIT {
     /** The pauses spread a client's orders over the time that the step takes. */
     private static final Duration PAUSE_DURING_START = Duration.ofMillis(LONG ? 20 : 1000);
 
-    private static final Duration PAUSE_DURING_STOP = Duration.ofMillis(20);
+    /** Orders must still arrive when the old instance closes, which it delays while the gateway forwards to it. */
+    private static final Duration PAUSE_DURING_STOP = Duration.ofMillis(LONG ? 20 : 300);
 
     private final Queue<String> orderIds = new ConcurrentLinkedQueue<>();
     private final Map<String, String> typeByOrder = new ConcurrentHashMap<>();

@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements. The
- * release reuses the classes of this build, and compiles its own only with {@code -Dwarren.long=true}.
+ * Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
@@ -41,6 +40,10 @@ class ReleaseIT {
     private static final String KEY = "release@example.org";
     private static final String PASSPHRASE = "for this test only";
     private static final Pattern STABLE_TYPE = Pattern.compile("(?m)^@API\\(status = (API\\.Status\\.)?STABLE");
+
+    /** Only the full run has built every published module. */
+    private static final boolean REUSES_CLASSES =
+            Boolean.getBoolean("warren.test.examples") && !Boolean.getBoolean("warren.long");
 
     @TempDir
     private static Path folder;
@@ -173,6 +176,10 @@ class ReleaseIT {
                 .toList();
 
         assertThat(entries(pom.sibling("-sources.jar"))).contains("pom.xml").containsAll(sources);
+        assertThat(entries(pom.sibling("-sources.jar")))
+                .filteredOn(it -> it.endsWith(".java") && !it.endsWith("package-info.java"))
+                .as("sources that must have a class")
+                .isSubsetOf(sources);
     }
 
     @ParameterizedTest
@@ -290,7 +297,7 @@ class ReleaseIT {
                                 "MAVEN_GPG_PASSPHRASE",
                                 PASSPHRASE,
                                 "WARREN_TEST_REUSE_CLASSES",
-                                Boolean.toString(!Boolean.getBoolean("warren.long"))))
+                                Boolean.toString(REUSES_CLASSES)))
                 .run();
     }
 }
