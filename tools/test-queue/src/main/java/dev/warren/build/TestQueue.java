@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.inject.Inject;
@@ -54,13 +55,14 @@ final class TestQueue implements Builder {
         phases.selectTests();
         // A module that fails must not stop the others, but must still decide the exit code.
         session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_NEVER);
-        try (var threads = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency())) {
+        var threads = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency());
+        try {
             List<? extends Future<?>> runs = StreamSupport.stream(modules.spliterator(), false)
                     .filter(module -> !runsAlone(module))
                     .sorted(Comparator.comparingLong(
                             it -> -size(new File(it.getProject().getBasedir(), "src/test"))))
                     .map(module -> threads.submit(() -> test(module, session, reactor)))
-                    .toList();
+                    .collect(Collectors.toList());
             for (Future<?> run : runs) {
                 run.get();
             }
@@ -70,6 +72,7 @@ final class TestQueue implements Builder {
                 }
             }
         } finally {
+            threads.shutdown();
             session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_AT_END);
         }
     }
