@@ -52,7 +52,7 @@ final class BuildPostgres {
                 : LocalPostgres.in(Path.of(folder), TestFolders.postgresPrograms());
     }
 
-    /** The process id tells when the database can be dropped. The rest is random, because process ids are reused. */
+    /** The process id shows when the database can be dropped. The rest is random, because process ids are reused. */
     static String newDatabaseName() {
         return "test_" + ProcessHandle.current().pid() + "_"
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);

@@ -68,7 +68,7 @@ class CrashMatrixIT {
         List<String> accepted = load.place(ORDERS, 4);
 
         var outcomes = matrix.crash(rig, plan, crash -> {
-            // The process has already ended. This tells the audit that its emails may be sent again.
+            // The process has already ended. This notifies the audit that its emails may be sent again.
             rig.service(crash.service()).kill();
             expireLostCalls(rig, crash.service());
         });
